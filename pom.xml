@@ -253,7 +253,7 @@
       <version>${acme4j.version}</version>
       <exclusions>
         <exclusion>
-          <!-- No code of ours leads to it (SigningRequest, RenewalId). Where it is on the class path, the native executable
+          <!-- No code of ours leads to it (SigningRequest, RenewalInfoCertificateId). Where it is on the class path, the native executable
                gets it all the same: 1.5 MB of code, and its tables. -->
           <groupId>org.bouncycastle</groupId>
           <artifactId>*</artifactId>

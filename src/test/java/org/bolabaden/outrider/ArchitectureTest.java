@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.routing.FleetRouting;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
-import org.bolabaden.outrider.fleet.routing.RoutingCarryOver;
+import org.bolabaden.outrider.fleet.routing.PreviousRoutingState;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
@@ -35,7 +35,7 @@ import org.bolabaden.outrider.plan.ServerRule;
 import org.bolabaden.outrider.report.verdict.NodeState;
 import org.bolabaden.outrider.report.verdict.RequestPathTracer;
 import org.bolabaden.outrider.report.verdict.Verdict;
-import org.bolabaden.outrider.support.cause.CauseSource;
+import org.bolabaden.outrider.support.cause.FaultCauseProvider;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -164,13 +164,13 @@ class ArchitectureTest {
                 .filter(type -> type.getAccessesFromSelf().stream().anyMatch(isTo(WRITING)))
                 .map(JavaClass::getSimpleName);
 
-        assertThat(writers).containsOnly("CertificateStore", "OrderFiles", "UpgradeDetector");
+        assertThat(writers).containsOnly("CertificateStore", "OrderStateFiles", "OutriderUpgradeDetector");
     }
 
     @Test
     void theDecisionsReachNoFileSocketClockOrThread() {
         JavaMethod routing =
-                CLASSES.get(FleetRouting.class).getMethod("decide", FleetRoutingInput.class, RoutingCarryOver.class);
+                CLASSES.get(FleetRouting.class).getMethod("decide", FleetRoutingInput.class, PreviousRoutingState.class);
         JavaMethod plan = CLASSES.get(Planner.class).getMethod("plan", long.class, PlanInput.class);
 
         assertThat(CallGraph.chains(routing, isTo(EFFECTS))).isEmpty();
@@ -192,17 +192,17 @@ class ArchitectureTest {
     void theVerdictReadsOnlyItsState() {
         JavaMethod verdict = CLASSES.get(Verdict.class).getMethod("of", NodeState.class, Set.class);
         Predicate<JavaAccess<?>> live = access -> access.getTargetOwner().isAssignableTo(Stage.class)
-                || access.getTargetOwner().isAssignableTo(CauseSource.class)
+                || access.getTargetOwner().isAssignableTo(FaultCauseProvider.class)
                 || access.getTarget()
                         .getFullName()
-                        .matches(".*[.](report[.]stages|java[.]util[.]concurrent|EdgeProbeBudget|LatestPlan)[.].*");
+                        .matches(".*[.](report[.]stages|java[.]util[.]concurrent|TraefikProbeRateLimiter|LatestPlan)[.].*");
 
         assertThat(Stream.concat(Stream.of(verdict), CLASSES.get(RequestPathTracer.class).getCodeUnits().stream())
                         .flatMap(start -> CallGraph.chains(start, live.or(isTo(EFFECTS))).stream()))
                 .isEmpty();
         assertThat(verdict.getAccessesToSelf())
                 .extracting(call -> call.getOriginOwner().getSimpleName())
-                .containsOnly("VerdictStage");
+                .containsOnly("StatusEvaluationStage");
     }
 
     /** The stage around the decision does save files, several calls deep. */
@@ -212,7 +212,7 @@ class ArchitectureTest {
                 .flatMap(start -> CallGraph.chains(start, isTo(EFFECTS)).stream());
 
         assertThat(chains)
-                .anyMatch(chain -> chain.matches(".*RoutingFiles.* > AtomicFile.* > java.nio.file.Files.move.*"));
+                .anyMatch(chain -> chain.matches(".*RoutingStateStore.* > AtomicFile.* > java.nio.file.Files.move.*"));
     }
 
     private static Predicate<JavaAccess<?>> isTo(Pattern members) {

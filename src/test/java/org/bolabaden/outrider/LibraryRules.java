@@ -71,13 +71,13 @@ abstract class LibraryRules {
     @Test
     void theVertxRedisClientRunsEverySessionAndOnlyBehindItsGuard() {
         assertThat(callersOf("io.vertx.redis.client.Redis", "createClient"))
-                .containsExactly("support.redis.GuardedClient");
+                .containsExactly("support.redis.ReplyLimitedClientFactory");
         assertThat(callersOf("io.vertx.redis.client.RedisConnection", "send"))
                 .containsExactly("support.redis.RedisConnection");
         assertThat(usersOf(ROOT + "support.redis.RedisConnection"))
                 .contains(
                         "health.sentinel.sessions.SentinelSession",
-                        "health.sentinel.sessions.RoleSession",
+                        "health.sentinel.sessions.RolePollingSession",
                         "fleet.peers.RedisPeerStore");
         for (String socket :
                 List.of("io.vertx.core.net.NetSocket", "java.net.Socket", "java.nio.channels.SocketChannel")) {
@@ -93,7 +93,7 @@ abstract class LibraryRules {
         assertThat(callersOf(ROOT + "support.observe.MetricsWriter", "sample"))
                 .containsExactly(
                         "apply.haproxy.traffic.TrafficMetrics",
-                        "fleet.traefik.TraefikMetrics",
+                        "fleet.traefik.TraefikMetricsExporter",
                         "plan.PlanMetrics",
                         "report.traffic.RequestMetrics");
         assertThat(classes.stream().filter(type -> type.isAssignableTo(io.prometheus.client.Collector.class)))
@@ -106,20 +106,20 @@ abstract class LibraryRules {
     void theAppliersGetPlansOnlyByTheirSubscriptions() {
         assertThat(subscribersOf("plans"))
                 .containsExactly(
-                        "sidecar.RenderPlanSubscriber", "sidecar.HaproxySubscriber", "sidecar.ProxyFilesSubscriber");
+                        "sidecar.RenderPlanSubscriber", "sidecar.HaproxyPlanSubscriber", "sidecar.AuxiliaryFilesPlanSubscriber");
         assertThat(callersOf(ROOT + "apply.haproxy.sync.RuntimeApplier", "submit"))
-                .containsExactly("sidecar.HaproxySubscriber");
+                .containsExactly("sidecar.HaproxyPlanSubscriber");
         assertThat(callersOf(ROOT + "apply.render.OutputStage", "submit"))
                 .containsExactly("sidecar.RenderPlanSubscriber");
-        assertThat(callersOf(ROOT + "apply.proxyfiles.ProxyFiles", "follow"))
-                .containsExactly("sidecar.ProxyFilesSubscriber");
+        assertThat(callersOf(ROOT + "apply.proxyfiles.AuxiliaryProxyFileWriter", "follow"))
+                .containsExactly("sidecar.AuxiliaryFilesPlanSubscriber");
     }
 
     @Test
     void whatSentinelsSayComesInByAConnector() {
         assertThat(usersOf("io.smallrye.reactive.messaging.connector.InboundConnector"))
                 .containsExactly("health.sentinel.sessions.SentinelConnector");
-        assertThat(callersOf(ROOT + "health.sentinel.PrimaryStage", "heard"))
+        assertThat(callersOf(ROOT + "health.sentinel.PrimaryTrackingStage", "heard"))
                 .isNotEmpty()
                 .isEqualTo(subscribersOf("sentinel-signals"));
     }

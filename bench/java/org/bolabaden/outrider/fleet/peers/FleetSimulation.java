@@ -51,7 +51,7 @@ public final class FleetSimulation {
     private final boolean hangs;
     private final Random random;
     private final Backend backend;
-    private final CheckAssignment[] duties;
+    private final HealthCheckAssignment[] duties;
     private final Node[] nodes;
     private final PriorityQueue<Due> queue = new PriorityQueue<>();
     private long now;
@@ -167,11 +167,11 @@ public final class FleetSimulation {
         this.hangs = hangs;
         this.random = new Random(seed);
         this.backend = backend((int) seed);
-        this.duties = new CheckAssignment[size];
+        this.duties = new HealthCheckAssignment[size];
         Set<NodeName> all =
                 IntStream.range(0, size).mapToObj(FleetSimulation::name).collect(Collectors.toSet());
         for (int i = 0; i < size; i++) {
-            duties[i] = byStore ? CheckAssignment.of(name(i), all, List.of(backend), OBSERVERS) : CheckAssignment.ALL;
+            duties[i] = byStore ? HealthCheckAssignment.of(name(i), all, List.of(backend), OBSERVERS) : HealthCheckAssignment.ALL;
         }
         nodes = IntStream.range(0, size).mapToObj(Node::new).toArray(Node[]::new);
     }

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.cli.inspect.ObservedCommand;
 import org.bolabaden.outrider.cli.inspect.PeersCommand;
 import org.bolabaden.outrider.cli.inspect.ProbeCommand;
 import org.bolabaden.outrider.cli.inspect.SimulateCommand;
-import org.bolabaden.outrider.cli.nodes.HostCommand;
+import org.bolabaden.outrider.cli.nodes.HostScriptCommand;
 import org.bolabaden.outrider.cli.nodes.NodeCommand;
 import org.bolabaden.outrider.cli.reference.CompletionCommand;
 import org.bolabaden.outrider.cli.reference.SchemaCommand;
@@ -78,11 +78,11 @@ record CommandGroup(String heading, List<Class<?>> commands) {
             of(
                     "Installed nodes",
                     NodeCommand.class,
-                    HostCommand.Apply.class,
-                    HostCommand.Upgrade.class,
-                    HostCommand.Backup.class,
-                    HostCommand.Restore.class,
-                    HostCommand.Uninstall.class),
+                    HostScriptCommand.Apply.class,
+                    HostScriptCommand.Upgrade.class,
+                    HostScriptCommand.Backup.class,
+                    HostScriptCommand.Restore.class,
+                    HostScriptCommand.Uninstall.class),
             of("Reference", SchemaCommand.class, TemplateCommand.class, CompletionCommand.class, VersionCommand.class));
 
     private static CommandGroup of(String heading, Class<?>... commands) {

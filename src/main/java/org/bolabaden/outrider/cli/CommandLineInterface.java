@@ -7,11 +7,11 @@ import java.util.List;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.command.GettingStartedHint;
-import org.bolabaden.outrider.cli.terminal.CommandOutput;
-import org.bolabaden.outrider.cli.terminal.ControlCodes;
+import org.bolabaden.outrider.cli.terminal.SanitizedCommandOutput;
+import org.bolabaden.outrider.cli.terminal.TrustedAnsiCodes;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.support.observe.LibraryLog;
+import org.bolabaden.outrider.support.observe.LibraryLogEventBridge;
 import picocli.CommandLine;
 
 /** Runs the command that the arguments name, and turns every failure into one line and an exit code. */
@@ -21,12 +21,12 @@ public final class CommandLineInterface {
     /** Runs the command and returns its exit code: 0 fine, 1 unhealthy, 2 bad usage or configuration. */
     public static int execute(String... args) {
         // Libraries log nothing. "run" turns their messages into events once it has an event log.
-        LibraryLog.silence();
+        LibraryLogEventBridge.silence();
         OutriderCommand root = new OutriderCommand();
         CommandLine line = root.line(args);
-        ControlCodes codes = ControlCodes.secret();
-        line.setOut(new CommandOutput(System.out, codes));
-        line.setErr(new CommandOutput(System.err, codes));
+        TrustedAnsiCodes codes = TrustedAnsiCodes.secret();
+        line.setOut(new SanitizedCommandOutput(System.out, codes));
+        line.setErr(new SanitizedCommandOutput(System.err, codes));
         Help.colour(line, codes);
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
             String message = lacksConfiguration(failure, root)

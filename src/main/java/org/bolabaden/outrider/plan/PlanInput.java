@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.settings.PoolRules;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.Drain;
@@ -21,7 +21,7 @@ import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
-import org.bolabaden.outrider.health.weights.PoolShares;
+import org.bolabaden.outrider.health.weights.PoolWeightAdjustments;
 
 /**
  * Everything that a plan depends on, as one value: the same input gives the same plan.
@@ -36,7 +36,7 @@ import org.bolabaden.outrider.health.weights.PoolShares;
  */
 public record PlanInput(
         Registry registry,
-        PoolRules rules,
+        LoadBalancingSettings rules,
         Map<BackendId, BackendSnapshot> held,
         Map<ServiceName, Primary> primaries,
         Drains drains,
@@ -54,14 +54,14 @@ public record PlanInput(
 
     /** Returns the input of a command that plans once from verdicts alone, without an earlier plan. */
     public static PlanInput judged(
-            Registry registry, PoolRules rules, Map<BackendId, BackendVerdict> verdicts, Instant now) {
+            Registry registry, LoadBalancingSettings rules, Map<BackendId, BackendVerdict> verdicts, Instant now) {
         return judged(registry, rules, verdicts, Map.of(), Drains.NONE, now);
     }
 
     /** Returns the input of a command that plans once from verdicts, primaries and drains, without an earlier plan. */
     public static PlanInput judged(
             Registry registry,
-            PoolRules rules,
+            LoadBalancingSettings rules,
             Map<BackendId, BackendVerdict> verdicts,
             Map<ServiceName, Primary> primaries,
             Drains drains,
@@ -106,7 +106,7 @@ public record PlanInput(
 
     /** Returns true if the backend's address is HAProxy's own bind, so that its checks have only reached HAProxy. */
     static boolean isProxyItself(Service service, Backend backend) {
-        return service.section() == Section.HTTP && service.ownBinds().contains(backend.id());
+        return service.section() == ServicesYamlSection.HTTP && service.ownBinds().contains(backend.id());
     }
 
     /** Returns the backend's address, as far as its checks know it. */
@@ -128,7 +128,7 @@ public record PlanInput(
         return known != null && known.verdict().alive();
     }
 
-    PoolShares shares(Service service) {
-        return outliers.shares().getOrDefault(service.name(), PoolShares.NONE);
+    PoolWeightAdjustments shares(Service service) {
+        return outliers.shares().getOrDefault(service.name(), PoolWeightAdjustments.NONE);
     }
 }

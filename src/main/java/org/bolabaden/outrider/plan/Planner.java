@@ -23,7 +23,7 @@ import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.support.observe.MemoizedResults;
+import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 
 /**
  * Decides every server's desired state from the registry and the backends' health. {@link #plan} is pure: the same
@@ -34,7 +34,7 @@ public final class Planner {
     private final InstantSource clock;
     // Plans are made one at a time, but not always by the same thread.
     private volatile PlanCarryOver memory = PlanCarryOver.NONE;
-    private final MemoizedResults<ServiceName, PlannedPool> pools = new MemoizedResults<>();
+    private final KeyedMemoizer<ServiceName, ServicePlanResult> pools = new KeyedMemoizer<>();
 
     /**
      * The sources of a plan's inputs.
@@ -138,11 +138,11 @@ public final class Planner {
      * @param sequence the plan's number
      */
     public static PlanResult plan(long sequence, PlanInput input) {
-        return plan(sequence, input, new MemoizedResults<>());
+        return plan(sequence, input, new KeyedMemoizer<>());
     }
 
     /** Makes the same plan, but plans only those pools anew whose inputs differ from the last call's. */
-    static PlanResult plan(long sequence, PlanInput input, MemoizedResults<ServiceName, PlannedPool> last) {
+    static PlanResult plan(long sequence, PlanInput input, KeyedMemoizer<ServiceName, ServicePlanResult> last) {
         last.begin(List.of(input.rules()));
         Map<ServiceName, ServicePlan> services = new LinkedHashMap<>();
 
@@ -152,8 +152,8 @@ public final class Planner {
         EventSilences silences = new EventSilences(input.registry(), input.drains(), input::alive, input.now());
         Stream.Builder<Instant> again = Stream.builder();
         input.registry().services().forEach((name, service) -> {
-            Supplier<PlannedPool> anew = () -> PlannedPool.of(service, input, muted(service, silences));
-            PlannedPool pool = PlannedPool.inputs(service, input)
+            Supplier<ServicePlanResult> anew = () -> ServicePlanResult.of(service, input, muted(service, silences));
+            ServicePlanResult pool = ServicePlanResult.inputs(service, input)
                     .map(inputs -> last.of(name, inputs, anew))
                     .orElseGet(anew);
             pool.again().ifPresent(again::add);

@@ -4,7 +4,7 @@ import java.net.InetAddress;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.health.weights.WeightShare;
+import org.bolabaden.outrider.health.weights.ReducedWeight;
 import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
 import org.bolabaden.outrider.support.observe.LabelSet;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
@@ -30,7 +30,7 @@ public record ServerPlan(
         ServerRule rule,
         String reason,
         ServerApplyOptions handling,
-        Optional<WeightShare> share) {
+        Optional<ReducedWeight> share) {
 
     /** Returns the plan of a server that has its full weight if it is ready, and else none. */
     static ServerPlan of(
@@ -73,13 +73,13 @@ public record ServerPlan(
     }
 
     /** Returns a copy with this share of the weight, unless it has a smaller one. */
-    ServerPlan limited(ServerRule by, WeightShare part) {
+    ServerPlan limited(ServerRule by, ReducedWeight part) {
         return share.filter(own -> own.percent().compareTo(part.percent()) <= 0).isPresent()
                 ? this
                 : new ServerPlan(backend, admin, weight, role, address, by, reason, handling, Optional.of(part));
     }
 
-    ServerPlan weighing(Weight other, Optional<WeightShare> part) {
+    ServerPlan weighing(Weight other, Optional<ReducedWeight> part) {
         return new ServerPlan(backend, admin, other, role, address, rule, reason, handling, part);
     }
 

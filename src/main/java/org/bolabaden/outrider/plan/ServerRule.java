@@ -15,50 +15,50 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
 public enum ServerRule implements LowerCaseEnum {
     // The first of these that applies gives the server its state.
-    PRIMARY(ServerRuleInput::hasPrimary, PrimaryPlan::of),
-    FORBIDDEN(ServerRuleInput::isForbidden, ServerRuleOutcome::block),
-    ABSENT(ServerRuleInput::isAbsent, ServerRuleOutcome::omit),
-    DRAIN(ServerRuleInput::isDraining, ServerRuleOutcome::drain),
-    BUSY(server -> server.isUpBy(DecidingRule.BUSY), ServerRuleOutcome::serveOnEvidence),
-    NEEDED(server -> server.isUpBy(DecidingRule.NEEDED), ServerRuleOutcome::serve),
-    NEVER_PASSED(server -> server.isUpBy(DecidingRule.NEVER_PASSED), ServerRuleOutcome::serveOnEvidence),
-    ADOPTED(server -> server.isUpBy(DecidingRule.ADOPTED), ServerRuleOutcome::serveOnEvidence),
-    ISOLATION(server -> server.isUpBy(DecidingRule.ISOLATION), ServerRuleOutcome::serve),
-    SPILLOVER(server -> server.isUp() && server.pool().spillsOver(), ServerRuleOutcome::serve),
-    LOCAL_FIRST(server -> server.isUp() && server.pool().localServes(), ServerRuleOutcome::serve),
-    HEALTHY(ServerRuleInput::isUp, ServerRuleOutcome::serve),
-    LAST_RESORT(ServerRuleInput::isLastResort, ServerRuleOutcome::serveAsLastResort),
-    PANIC(ServerRuleInput::servesInPanic, ServerRuleOutcome::serveInPanic),
-    UNCHECKED(ServerRuleInput::isUnchecked, ServerRuleOutcome::takeOut),
-    EJECTED(ServerRuleInput::isEjected, ServerRuleOutcome::takeOut),
-    FLAPPING(ServerRuleInput::isHeld, ServerRuleOutcome::takeOut),
-    DOWN(_ -> true, ServerRuleOutcome::takeOut),
+    PRIMARY(ServerRuleInput::hasPrimary, SinglePrimaryPlanner::of),
+    FORBIDDEN(ServerRuleInput::isForbidden, ServerPlanFactory::block),
+    ABSENT(ServerRuleInput::isAbsent, ServerPlanFactory::omit),
+    DRAIN(ServerRuleInput::isDraining, ServerPlanFactory::drain),
+    BUSY(server -> server.isUpBy(DecidingRule.BUSY), ServerPlanFactory::serveOnEvidence),
+    NEEDED(server -> server.isUpBy(DecidingRule.NEEDED), ServerPlanFactory::serve),
+    NEVER_PASSED(server -> server.isUpBy(DecidingRule.NEVER_PASSED), ServerPlanFactory::serveOnEvidence),
+    ADOPTED(server -> server.isUpBy(DecidingRule.ADOPTED), ServerPlanFactory::serveOnEvidence),
+    ISOLATION(server -> server.isUpBy(DecidingRule.ISOLATION), ServerPlanFactory::serve),
+    SPILLOVER(server -> server.isUp() && server.pool().spillsOver(), ServerPlanFactory::serve),
+    LOCAL_FIRST(server -> server.isUp() && server.pool().localServes(), ServerPlanFactory::serve),
+    HEALTHY(ServerRuleInput::isUp, ServerPlanFactory::serve),
+    LAST_RESORT(ServerRuleInput::isLastResort, ServerPlanFactory::serveAsLastResort),
+    PANIC(ServerRuleInput::servesInPanic, ServerPlanFactory::serveInPanic),
+    UNCHECKED(ServerRuleInput::isUnchecked, ServerPlanFactory::takeOut),
+    EJECTED(ServerRuleInput::isEjected, ServerPlanFactory::takeOut),
+    FLAPPING(ServerRuleInput::isHeld, ServerPlanFactory::takeOut),
+    DOWN(_ -> true, ServerPlanFactory::takeOut),
     // Then each of these adjusts the pool, unless it has a primary.
-    WEIGHTS(PoolWeights::byController),
-    SLOW_START(PoolWeights::bySlowStart),
+    WEIGHTS(WeightReductionRules::byController),
+    SLOW_START(WeightReductionRules::bySlowStart),
     PRIMARY_READS(ReadFallbackToPrimary::complete),
     TURN(ActivePassiveRule::of);
 
     private static final List<ServerRule> IN_ORDER = List.of(values());
 
     private final Predicate<ServerRuleInput> applies;
-    private final Function<ServerRuleOutcome, ServerPlan> decides;
-    private final BiFunction<PoolFacts, List<ServerPlan>, List<ServerPlan>> adjusts;
+    private final Function<ServerPlanFactory, ServerPlan> decides;
+    private final BiFunction<PoolRuleContext, List<ServerPlan>, List<ServerPlan>> adjusts;
 
-    ServerRule(Predicate<ServerRuleInput> applies, Function<ServerRuleOutcome, ServerPlan> decides) {
+    ServerRule(Predicate<ServerRuleInput> applies, Function<ServerPlanFactory, ServerPlan> decides) {
         this.applies = applies;
         this.decides = decides;
         this.adjusts = (_, servers) -> servers;
     }
 
-    ServerRule(BiFunction<PoolFacts, List<ServerPlan>, List<ServerPlan>> adjusts) {
+    ServerRule(BiFunction<PoolRuleContext, List<ServerPlan>, List<ServerPlan>> adjusts) {
         this.applies = _ -> false;
-        this.decides = ServerRuleOutcome::takeOut;
+        this.decides = ServerPlanFactory::takeOut;
         this.adjusts = adjusts;
     }
 
     /** Returns the final plan of each of the pool's servers. */
-    static List<ServerPlan> decide(PoolFacts pool) {
+    static List<ServerPlan> decide(PoolRuleContext pool) {
         List<ServerPlan> servers =
                 pool.candidates().stream().map(ServerRule::state).toList();
         if (pool.service().primary().isPresent()) {
@@ -67,7 +67,7 @@ public enum ServerRule implements LowerCaseEnum {
         for (ServerRule rule : IN_ORDER) {
             servers = rule.adjusts.apply(pool, servers);
         }
-        return PoolWeights.inWholeNumbers(pool, servers);
+        return WeightReductionRules.inWholeNumbers(pool, servers);
     }
 
     private static ServerPlan state(ServerRuleInput server) {
@@ -75,6 +75,6 @@ public enum ServerRule implements LowerCaseEnum {
                 .filter(rule -> rule.applies.test(server))
                 .findFirst()
                 .orElseThrow();
-        return first.decides.apply(new ServerRuleOutcome(server, first));
+        return first.decides.apply(new ServerPlanFactory(server, first));
     }
 }

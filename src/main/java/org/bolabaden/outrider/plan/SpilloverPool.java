@@ -2,7 +2,7 @@ package org.bolabaden.outrider.plan;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -15,11 +15,11 @@ import org.bolabaden.outrider.config.registry.values.Weight;
  *
  * @param servers this node first, and then all others, so that a further copy takes no reload
  */
-public record SpilloverPool(String name, EntryPointForwarding variant, List<Server> servers) {
+public record SpilloverPool(String name, RouteForwardingPlan variant, List<Server> servers) {
     private static final int TRICKLE = Weight.DEFAULT.value() / 20;
 
     /** A node's entry point, and its planned weight. */
-    public record Server(NodeForwardingConfig.Target target, HopWeight share) {}
+    public record Server(NodeForwardingConfig.Target target, NodeForwardingWeight share) {}
 
     /** Returns the service's pools, one for each scheme. A service that has not shared its visitors lately has none. */
     public static Stream<SpilloverPool> of(ServicePlan plan, NodeForwardingConfig forwarding) {
@@ -29,27 +29,27 @@ public record SpilloverPool(String name, EntryPointForwarding variant, List<Serv
         }
         return plan.service().route().stream()
                 .flatMap(route -> route.variants().stream())
-                .filter(variant -> variant.hopKind() != EntryPointForwarding.HopKind.HEADERS)
+                .filter(variant -> variant.hopKind() != RouteForwardingPlan.HopKind.HEADERS)
                 .flatMap(variant -> forwarding.wayBack(service, variant.scheme()).stream()
                         .map(own -> new SpilloverPool(
                                 HopBackendNames.ofShare(service, variant.scheme()),
                                 variant,
                                 Stream.concat(
-                                                Stream.of(new Server(own, HopWeight.ofOwnCopy(plan))),
+                                                Stream.of(new Server(own, NodeForwardingWeight.ofOwnCopy(plan))),
                                                 others(plan, variant, forwarding))
                                         .toList())));
     }
 
     private static Stream<Server> others(
-            ServicePlan plan, EntryPointForwarding variant, NodeForwardingConfig forwarding) {
+            ServicePlan plan, RouteForwardingPlan variant, NodeForwardingConfig forwarding) {
         return forwarding.listener().stream()
                 .flatMap(listener -> listener.targets().stream())
                 .filter(target -> target.scheme() == variant.scheme())
-                .map(target -> new Server(target, orNothing(HopWeight.of(target.node(), plan, variant))));
+                .map(target -> new Server(target, orNothing(NodeForwardingWeight.of(target.node(), plan, variant))));
     }
 
     /** With {@code leastconn}, a server that fails at once is always idle, and would get most requests whatever its weight. */
-    private static HopWeight orNothing(HopWeight share) {
-        return share.weight().value() <= TRICKLE ? new HopWeight(Weight.ZERO, share.handling()) : share;
+    private static NodeForwardingWeight orNothing(NodeForwardingWeight share) {
+        return share.weight().value() <= TRICKLE ? new NodeForwardingWeight(Weight.ZERO, share.handling()) : share;
     }
 }

@@ -2,26 +2,26 @@ package org.bolabaden.outrider.sidecar;
 
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.CertificateStage;
-import org.bolabaden.outrider.apply.certificates.order.AcmeAccountAuthenticator;
+import org.bolabaden.outrider.apply.certificates.order.PeerAcmeAccountVerifier;
 import org.bolabaden.outrider.apply.certificates.order.OrderStage;
-import org.bolabaden.outrider.apply.certificates.order.acme.AuthorityClock;
+import org.bolabaden.outrider.apply.certificates.order.acme.AcmeServerClock;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
-import org.bolabaden.outrider.fleet.peers.EncryptedPeerFetcher;
-import org.bolabaden.outrider.fleet.peers.PeerStage;
-import org.bolabaden.outrider.report.frontdoor.EdgeCertificates;
+import org.bolabaden.outrider.fleet.peers.PeerSecretsFetcher;
+import org.bolabaden.outrider.fleet.peers.PeerReportStage;
+import org.bolabaden.outrider.report.frontdoor.ProxyCertificateInventory;
 
 /** The stages that share certificates between the nodes, order them, and watch which ones the proxies serve. */
-record CertificateStages(CertificateStage shared, OrderStage orders, EdgeCertificates served) {
+record CertificateStages(CertificateStage shared, OrderStage orders, ProxyCertificateInventory served) {
 
     static CertificateStages of(
             StageContext context,
             ConfigurationStages configuration,
             Optional<HaproxyStage> haproxy,
             LateBoundStages later) {
-        PeerStage peers = configuration.peers();
-        AuthorityClock authorityClock = new AuthorityClock(context.clock());
+        PeerReportStage peers = configuration.peers();
+        AcmeServerClock authorityClock = new AcmeServerClock(context.clock());
         CertificateStage shared = new CertificateStage(
-                new EncryptedPeerFetcher(context.vertx(), peers, configuration::settings),
+                new PeerSecretsFetcher(context.vertx(), peers, configuration::settings),
                 configuration.files(),
                 () -> haproxy.flatMap(HaproxyStage::actual)
                         .map(actual -> actual.worker().pid()),
@@ -31,7 +31,7 @@ record CertificateStages(CertificateStage shared, OrderStage orders, EdgeCertifi
                 authorityClock);
         OrderStage orders = new OrderStage(
                 shared,
-                new AcmeAccountAuthenticator(account -> peers.token()
+                new PeerAcmeAccountVerifier(account -> peers.token()
                         .proofOfAccount(configuration.settings().peers().tokenFile(), account)),
                 () -> configuration.discovery().routing().planned(),
                 configuration.poller()::running,
@@ -40,7 +40,7 @@ record CertificateStages(CertificateStage shared, OrderStage orders, EdgeCertifi
                 context.readers(),
                 context.events(),
                 authorityClock);
-        EdgeCertificates served = new EdgeCertificates(shared, context.events(), context.clock());
+        ProxyCertificateInventory served = new ProxyCertificateInventory(shared, context.events(), context.clock());
         return new CertificateStages(shared, orders, served);
     }
 }

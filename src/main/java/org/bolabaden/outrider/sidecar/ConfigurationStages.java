@@ -4,22 +4,22 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxyBackendDiscovery;
-import org.bolabaden.outrider.apply.proxyfiles.ProxyFiles;
-import org.bolabaden.outrider.config.distribution.DistributionStage;
+import org.bolabaden.outrider.apply.proxyfiles.AuxiliaryProxyFileWriter;
+import org.bolabaden.outrider.config.distribution.GitPollingStage;
 import org.bolabaden.outrider.config.distribution.editions.HarmfulEditGuard;
-import org.bolabaden.outrider.config.distribution.editions.RegistryReplica;
+import org.bolabaden.outrider.config.distribution.editions.LocalRegistryReplica;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
-import org.bolabaden.outrider.config.registry.running.ChangeGuard;
+import org.bolabaden.outrider.config.registry.running.RegistryChangeGuard;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
-import org.bolabaden.outrider.config.registry.running.RegistryStage;
+import org.bolabaden.outrider.config.registry.running.RegistryReloadStage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.peers.PeerLiveness;
-import org.bolabaden.outrider.fleet.peers.PeerStage;
+import org.bolabaden.outrider.fleet.peers.PeerReportStage;
 import org.bolabaden.outrider.fleet.routing.CopyHealthSource;
-import org.bolabaden.outrider.fleet.routing.OfflineRouting;
+import org.bolabaden.outrider.fleet.routing.RoutingFromSavedState;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.drain.ClockJumpTracker;
@@ -32,13 +32,13 @@ import org.bolabaden.outrider.support.observe.EventLog;
  * @param files is made here, because the routing reaches Traefik's API through a router that it writes
  */
 record ConfigurationStages(
-        DistributionStage distribution,
-        RegistryReplica replica,
-        RegistryStage registry,
+        GitPollingStage distribution,
+        LocalRegistryReplica replica,
+        RegistryReloadStage registry,
         HaproxyBackendDiscovery haproxy,
-        PeerStage peers,
+        PeerReportStage peers,
         DrainStage drains,
-        ProxyFiles files,
+        AuxiliaryProxyFileWriter files,
         RoutingStage discovery) {
 
     /**
@@ -52,18 +52,18 @@ record ConfigurationStages(
         Path state = context.stateDirectory();
         EventLog events = context.events();
         Clock clock = context.clock();
-        DistributionStage distribution = new DistributionStage(launch.files, state, later::onCommit, events, clock);
+        GitPollingStage distribution = new GitPollingStage(launch.files, state, later::onCommit, events, clock);
         RegistryHistory history = new RegistryHistory(launch.files, state, events);
-        PeerStage peers = new PeerStage(
+        PeerReportStage peers = new PeerReportStage(
                 context.vertx(), context.settings(), later.peerInputs(), later.peerFollowers(), events, clock);
-        RegistryReplica replica = new RegistryReplica(launch.files, state);
-        ChangeGuard guard = new HarmfulEditGuard(replica, distribution::isByPeers, peers.membership()::known);
-        RegistryStage registry = distribution.explaining(() -> new RegistryStage(
+        LocalRegistryReplica replica = new LocalRegistryReplica(launch.files, state);
+        RegistryChangeGuard guard = new HarmfulEditGuard(replica, distribution::isByPeers, peers.membership()::known);
+        RegistryReloadStage registry = distribution.explaining(() -> new RegistryReloadStage(
                 launch.files,
                 history,
                 clock,
                 events,
-                new RegistryStage.Start(context.settings(), read, launch.force, guard, OfflineRouting::count)));
+                new RegistryReloadStage.Start(context.settings(), read, launch.force, guard, RoutingFromSavedState::count)));
         peers.membership().configure(registry.running());
         DrainStage drains = new DrainStage(
                 state,
@@ -72,7 +72,7 @@ record ConfigurationStages(
                 events,
                 clock,
                 new ClockJumpTracker(clock, System::nanoTime));
-        ProxyFiles files = new ProxyFiles(events);
+        AuxiliaryProxyFileWriter files = new AuxiliaryProxyFileWriter(events);
         HaproxyBackendDiscovery haproxy = new HaproxyBackendDiscovery(registry::running);
         RoutingStage.Inputs inputs = new RoutingStage.Inputs(
                 haproxy::running,

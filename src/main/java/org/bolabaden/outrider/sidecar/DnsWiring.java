@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.dns.update.DnsRecordsStage;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.peers.PeerStage;
+import org.bolabaden.outrider.fleet.peers.PeerReportStage;
 import org.bolabaden.outrider.health.drain.DrainStage;
 
 /** Makes the stage for public DNS records, with what it must know of the fleet. */
@@ -22,7 +22,7 @@ final class DnsWiring {
             CertificateStages certificates,
             Supplier<Optional<String>> deadEdge) {
         NodeName self = context.settings().node();
-        PeerStage peers = configuration.peers();
+        PeerReportStage peers = configuration.peers();
         DrainStage drains = configuration.drains();
         return new DnsRecordsStage(
                 new DnsRecordsStage.Seams(
@@ -54,7 +54,7 @@ final class DnsWiring {
         return lost;
     }
 
-    private static DnsRecordsStage.Belonging belonging(PeerStage peers) {
+    private static DnsRecordsStage.Belonging belonging(PeerReportStage peers) {
         if (peers.isAsking()) {
             return DnsRecordsStage.Belonging.UNKNOWN;
         }

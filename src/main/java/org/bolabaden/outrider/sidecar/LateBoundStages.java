@@ -3,14 +3,14 @@ package org.bolabaden.outrider.sidecar;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.fleet.peers.PeerStage;
+import org.bolabaden.outrider.fleet.peers.PeerReportStage;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
-import org.bolabaden.outrider.health.verdicts.CheckPacing;
+import org.bolabaden.outrider.health.verdicts.RelaxedIntervalPolicy;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.report.stages.QueryableStages;
 
@@ -20,17 +20,17 @@ import org.bolabaden.outrider.report.stages.QueryableStages;
  */
 final class LateBoundStages {
     private final Supplier<QueryableStages> stages;
-    private final Supplier<CheckStages> checks;
+    private final Supplier<HealthCheckStages> checks;
     private final RunningStages running;
 
-    LateBoundStages(Supplier<QueryableStages> stages, Supplier<CheckStages> checks, RunningStages running) {
+    LateBoundStages(Supplier<QueryableStages> stages, Supplier<HealthCheckStages> checks, RunningStages running) {
         this.stages = stages;
         this.checks = checks;
         this.running = running;
     }
 
-    PeerStage.Inputs peerInputs() {
-        return new PeerStage.Inputs(
+    PeerReportStage.Inputs peerInputs() {
+        return new PeerReportStage.Inputs(
                 () -> stages().report(),
                 () -> stages().discovery().running(),
                 () -> stages().drains().inForce(),
@@ -39,15 +39,15 @@ final class LateBoundStages {
                 service -> stages().primaries().offeredAt(service, stages().services()));
     }
 
-    PeerStage.Followers peerFollowers() {
-        return new PeerStage.Followers(
+    PeerReportStage.Followers peerFollowers() {
+        return new PeerReportStage.Followers(
                 () -> stages().planner().replan(),
                 this::onOffers,
                 () -> stages().certificates().heard(),
                 running::followMembership);
     }
 
-    RoutingStage.Followers routingFollowers(PeerStage peers) {
+    RoutingStage.Followers routingFollowers(PeerReportStage peers) {
         return new RoutingStage.Followers(
                 running::follow,
                 peers::publishSoon,
@@ -63,7 +63,7 @@ final class LateBoundStages {
         return checks.get().health();
     }
 
-    CheckPacing sharedPacing() {
+    RelaxedIntervalPolicy sharedPacing() {
         return (backend, settled) -> checks.get().sharing().pace(backend, settled);
     }
 

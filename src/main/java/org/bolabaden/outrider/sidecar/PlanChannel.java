@@ -11,7 +11,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.OnOverflow;
 
 /**
- * The channel {@code plans}. Three appliers subscribe to it: {@link HaproxySubscriber}, {@link ProxyFilesSubscriber} and
+ * The channel {@code plans}. Three appliers subscribe to it: {@link HaproxyPlanSubscriber}, {@link AuxiliaryFilesPlanSubscriber} and
  * {@link RenderPlanSubscriber}.
  *
  * <p>Only {@link PlannerThread} publishes, and the subscribers run on that thread, so they must not block. A channel carries on

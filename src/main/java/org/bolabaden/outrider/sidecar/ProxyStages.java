@@ -7,8 +7,8 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.apply.render.OutputStage;
 import org.bolabaden.outrider.apply.render.RenderMetrics;
 import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
-import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
-import org.bolabaden.outrider.health.sentinel.PrimaryStage;
+import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
+import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
 import org.bolabaden.outrider.report.otlp.OtlpExport;
 import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.support.observe.EventLog;
@@ -20,9 +20,9 @@ import org.bolabaden.outrider.support.observe.EventLog;
  */
 record ProxyStages(
         Optional<HaproxyStage> haproxy,
-        HaproxyFeedback feedback,
+        HaproxyHealthFeedback feedback,
         LiveRouterPlanner traefik,
-        TraefikMetrics traefikMetrics,
+        TraefikMetricsExporter traefikMetrics,
         OutputStage outputs) {
 
     /**
@@ -33,8 +33,8 @@ record ProxyStages(
     static ProxyStages of(
             StageContext context,
             ConfigurationStages configuration,
-            CheckStages checks,
-            PrimaryStage primaries,
+            HealthCheckStages checks,
+            PrimaryTrackingStage primaries,
             boolean upgraded,
             Optional<OtlpExport> otlp,
             Supplier<QueryableStages> stages) {
@@ -46,7 +46,7 @@ record ProxyStages(
                     .flatMap(HaproxyStage::lastPlan)
                     .ifPresent(applied -> stages.get().healthEvents().weighed(applied, stages.get()::proxies));
         });
-        HaproxyFeedback feedback = new HaproxyFeedback(stages, checks, haproxyMetrics);
+        HaproxyHealthFeedback feedback = new HaproxyHealthFeedback(stages, checks, haproxyMetrics);
         Optional<HaproxyStage> haproxy = HaproxyStage.of(
                 context.settings(),
                 upgraded,
@@ -56,12 +56,12 @@ record ProxyStages(
         Runnable render = () -> stages.get().outputs().look();
         LiveRouterPlanner traefik =
                 LiveRouterPlanner.following(configuration.poller().health(), configuration::settings, render, events);
-        TraefikMetrics traefikMetrics = new TraefikMetrics(
+        TraefikMetricsExporter traefikMetrics = new TraefikMetricsExporter(
                 () -> configuration.settings().traefik().metrics(),
                 () -> configuration.services().services().keySet(),
                 events);
         OutputStage outputs = new OutputStage(
-                ProxyOutputs.outputs(
+                ProxyConfigUpdaterFactory.outputs(
                         context.settings(),
                         haproxy,
                         render,

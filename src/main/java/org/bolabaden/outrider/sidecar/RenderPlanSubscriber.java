@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.sidecar;
 
 import jakarta.enterprise.context.ApplicationScoped;
-import org.bolabaden.outrider.apply.haproxy.desired.RuntimeAddresses;
+import org.bolabaden.outrider.apply.haproxy.desired.UnresolvedAddressFallback;
 import org.bolabaden.outrider.apply.render.OutputStage;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
@@ -33,7 +33,7 @@ class RenderPlanSubscriber {
                         update.running().settings(),
                         update.running().registry().version(),
                         stages.actual()
-                                .map(actual -> RuntimeAddresses.complete(plan, actual))
+                                .map(actual -> UnresolvedAddressFallback.complete(plan, actual))
                                 .orElse(plan),
                         update.undecided(),
                         PlannedRouting.of(plan).awaitsNodes()));

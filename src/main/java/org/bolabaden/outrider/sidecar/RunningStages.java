@@ -9,18 +9,18 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.sync.UpgradeDetector;
+import org.bolabaden.outrider.apply.haproxy.sync.OutriderUpgradeDetector;
 import org.bolabaden.outrider.apply.render.check.MissingPrograms;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.KnownNodes;
+import org.bolabaden.outrider.config.registry.ObservedNodeAddresses;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.report.notify.send.NotificationStage;
 import org.bolabaden.outrider.report.otlp.OtlpExport;
 import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseSource;
+import org.bolabaden.outrider.support.cause.FaultCauseProvider;
 import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 
 /** Starts and stops the stages in order, and gives them each new configuration. Thread-safe. */
 final class RunningStages {
@@ -28,7 +28,7 @@ final class RunningStages {
     private final NotificationStage notifications;
     private final List<Stage> all = new CopyOnWriteArrayList<>();
     private final AtomicBoolean plannedAsRemoved = new AtomicBoolean();
-    private final AtomicReference<KnownNodes> judgedBy = new AtomicReference<>(KnownNodes.NONE);
+    private final AtomicReference<ObservedNodeAddresses> judgedBy = new AtomicReference<>(ObservedNodeAddresses.NONE);
 
     // The configuration that the stages got last, guarded by this object's lock.
     private Optional<Configuration> followed = Optional.empty();
@@ -54,7 +54,7 @@ final class RunningStages {
         stages().planner().start();
         Configuration running = stages().running();
         followed = Optional.of(running);
-        UpgradeDetector.mark(running.settings().stateDir());
+        OutriderUpgradeDetector.mark(running.settings().stateDir());
         all.forEach(stage -> {
             stage.start();
             stage.configure(running);
@@ -150,22 +150,22 @@ final class RunningStages {
     /** Judges held files again if more is known of the nodes, as when one of them has got the address that the files give it. */
     private void reconsiderHold() {
         if (stages().registry().isHeld()) {
-            KnownNodes known = stages().peers().membership().known();
+            ObservedNodeAddresses known = stages().peers().membership().known();
             if (!known.equals(judgedBy.getAndSet(known))) {
                 reload(false);
             }
         }
     }
 
-    /** Returns the faults that the stages report as a {@link CauseSource}. */
+    /** Returns the faults that the stages report as a {@link FaultCauseProvider}. */
     List<Cause> causes(Instant now) {
         return Stream.concat(all.stream(), Stream.of(notifications))
-                .flatMap(stage -> stage instanceof CauseSource source ? source.causes(now).stream() : Stream.empty())
+                .flatMap(stage -> stage instanceof FaultCauseProvider source ? source.causes(now).stream() : Stream.empty())
                 .toList();
     }
 
     /** Returns the heartbeat of each thread of the stages. */
-    Stream<Heartbeat> heartbeats() {
+    Stream<ThreadHeartbeat> heartbeats() {
         return Stream.concat(
                 Stream.of(stages().planner().heartbeat()), all.stream().flatMap(Stage::heartbeats));
     }

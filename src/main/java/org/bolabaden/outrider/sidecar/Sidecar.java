@@ -11,11 +11,11 @@ import jakarta.enterprise.event.Observes;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.report.api.Listener;
-import org.bolabaden.outrider.report.api.agent.AgentCheck;
+import org.bolabaden.outrider.report.api.ApiHttpServer;
+import org.bolabaden.outrider.report.api.agent.AgentCheckServer;
 import org.bolabaden.outrider.report.stages.QueryableStages;
-import org.bolabaden.outrider.support.observe.LibraryLog;
-import org.bolabaden.outrider.support.systemd.SystemdNotify;
+import org.bolabaden.outrider.support.observe.LibraryLogEventBridge;
+import org.bolabaden.outrider.support.systemd.SdNotifySender;
 
 /** Starts the stages with Quarkus, and stops them with it. */
 @ApplicationScoped
@@ -26,10 +26,10 @@ class Sidecar {
     private final Vertx web;
     private final Vertx vertx;
     private final MeterRegistry meters;
-    private final Listener listener;
-    private Optional<AgentCheck> agentCheck = Optional.empty();
+    private final ApiHttpServer listener;
+    private Optional<AgentCheckServer> agentCheck = Optional.empty();
     private Optional<ThreadWatchdog> watchdog = Optional.empty();
-    private Optional<SystemdNotify> systemd = Optional.empty();
+    private Optional<SdNotifySender> systemd = Optional.empty();
 
     Sidecar(
             SidecarWiring wiring,
@@ -37,7 +37,7 @@ class Sidecar {
             Vertx web,
             @Identifier(StageEventLoop.NAME) Vertx vertx,
             MeterRegistry meters,
-            Listener listener) {
+            ApiHttpServer listener) {
         this.running = wiring.running();
         this.planning = wiring.planning();
         this.stages = stages;
@@ -58,7 +58,7 @@ class Sidecar {
             running.stop();
             throw refused;
         }
-        agentCheck = stages.settings().api().agentCheck().map(listen -> AgentCheck.start(vertx, listen, stages));
+        agentCheck = stages.settings().api().agentCheck().map(listen -> AgentCheckServer.start(vertx, listen, stages));
         ThreadWatchdog watch =
                 new ThreadWatchdog(stages, Map.of("vert.x-eventloop", web, StageEventLoop.EVENT_LOOP, vertx));
         watchdog = Optional.of(watch);
@@ -70,10 +70,10 @@ class Sidecar {
 
     void stop(@Observes ShutdownEvent event) {
         // Vert.x logs an exception for a connection that arrives while its server closes.
-        LibraryLog.silence();
-        systemd.ifPresent(SystemdNotify::close);
+        LibraryLogEventBridge.silence();
+        systemd.ifPresent(SdNotifySender::close);
         watchdog.ifPresent(ThreadWatchdog::close);
-        agentCheck.ifPresent(AgentCheck::close);
+        agentCheck.ifPresent(AgentCheckServer::close);
         listener.close();
         stages.planner().close();
         planning.giveWeightsBack();

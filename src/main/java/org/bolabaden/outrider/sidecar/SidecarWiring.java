@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.order.OrderStage;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
-import org.bolabaden.outrider.apply.haproxy.follow.FollowStage;
+import org.bolabaden.outrider.apply.haproxy.follow.HaproxyDiscoveryStage;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxyBackendDiscovery;
-import org.bolabaden.outrider.apply.haproxy.sync.UpgradeDetector;
+import org.bolabaden.outrider.apply.haproxy.sync.OutriderUpgradeDetector;
 import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
 import org.bolabaden.outrider.config.distribution.editions.RegistryReplicationStage;
 import org.bolabaden.outrider.config.registry.Stage;
@@ -32,15 +32,15 @@ import org.bolabaden.outrider.config.registry.running.SecretFileWarnings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.docker.faults.AuthWarnings;
-import org.bolabaden.outrider.fleet.peers.EncryptedPeerFetcher;
+import org.bolabaden.outrider.fleet.peers.PeerSecretsFetcher;
 import org.bolabaden.outrider.fleet.routing.DiscoveredRouting;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
-import org.bolabaden.outrider.fleet.routing.saved.RestoredNames;
+import org.bolabaden.outrider.fleet.routing.saved.ServicesExpectedAfterRestore;
 import org.bolabaden.outrider.fleet.traefik.RouterRequestCounts;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.outliers.OutlierStage;
 import org.bolabaden.outrider.health.outliers.SaturatedCopies;
-import org.bolabaden.outrider.health.sentinel.PrimaryStage;
+import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
@@ -50,29 +50,29 @@ import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.plan.ReplanRequest;
 import org.bolabaden.outrider.report.frontdoor.CertificateChangeRecheck;
 import org.bolabaden.outrider.report.frontdoor.DnsPresenceCheck;
-import org.bolabaden.outrider.report.frontdoor.FrontDoorStage;
+import org.bolabaden.outrider.report.frontdoor.ProxyVerificationStage;
 import org.bolabaden.outrider.report.frontdoor.RouteMonitor;
-import org.bolabaden.outrider.report.history.HistoryStage;
+import org.bolabaden.outrider.report.history.HistoryRecordingStage;
 import org.bolabaden.outrider.report.notify.send.DeliveryCounts;
 import org.bolabaden.outrider.report.notify.send.MessageSender;
 import org.bolabaden.outrider.report.notify.send.NotificationStage;
 import org.bolabaden.outrider.report.notify.send.PeerDeliverySync;
-import org.bolabaden.outrider.report.notify.send.UncleanStop;
+import org.bolabaden.outrider.report.notify.send.UncleanStopNotifier;
 import org.bolabaden.outrider.report.otlp.OtlpExport;
 import org.bolabaden.outrider.report.stages.FailingComponents;
 import org.bolabaden.outrider.report.stages.OperatorActions;
 import org.bolabaden.outrider.report.stages.QueryableStages;
-import org.bolabaden.outrider.report.stages.TraefikSessions;
-import org.bolabaden.outrider.report.stages.UnrenderedServices;
-import org.bolabaden.outrider.report.stages.VerdictStage;
-import org.bolabaden.outrider.report.statuspage.PublicListener;
+import org.bolabaden.outrider.report.stages.TraefikDrainProgress;
+import org.bolabaden.outrider.report.stages.ServicesMissingFromProxies;
+import org.bolabaden.outrider.report.stages.StatusEvaluationStage;
+import org.bolabaden.outrider.report.statuspage.PublicStatusServer;
 import org.bolabaden.outrider.report.traffic.RequestCounter;
 import org.bolabaden.outrider.report.verdict.LatestVerdict;
 import org.bolabaden.outrider.support.names.HostResolver;
-import org.bolabaden.outrider.support.observe.EventFile;
+import org.bolabaden.outrider.support.observe.RotatingEventLogFile;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
-import org.bolabaden.outrider.support.observe.LibraryLog;
+import org.bolabaden.outrider.support.observe.LibraryLogEventBridge;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.SharedPrometheusRegistry;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -82,7 +82,7 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 @ApplicationScoped
 class SidecarWiring {
     private final QueryableStages stages;
-    private final CheckStages checks;
+    private final HealthCheckStages checks;
     private final PlanLoop planning;
     private final RunningStages running;
 
@@ -103,9 +103,9 @@ class SidecarWiring {
         NodeSettings settings = launch.settings;
         String node = settings.node().value();
         EventLog events = new EventLog(new EventJson(node), clock, System.out, launch.logLine, file(settings.events()));
-        LibraryLog.replaceStandardError(events);
+        LibraryLogEventBridge.replaceStandardError(events);
         LatestVerdict published = new LatestVerdict();
-        VerdictStage verdict = new VerdictStage(this::stages, published, events);
+        StatusEvaluationStage verdict = new StatusEvaluationStage(this::stages, published, events);
         LatestPlan planned = new LatestPlan();
         // Notifications come first, so that they also report the faults that the start finds.
         NotificationStage notifications = new NotificationStage(
@@ -115,17 +115,17 @@ class SidecarWiring {
         running.addAll(List.of(new FailingComponents(events, running::heartbeats)));
         Optional<OtlpExport> otlp =
                 OtlpExport.start(settings, version, events, new OtlpExport.Series(prometheus, this::series), clock);
-        boolean upgraded = UpgradeDetector.ranHere(settings.stateDir());
+        boolean upgraded = OutriderUpgradeDetector.ranHere(settings.stateDir());
 
-        RestoredNames.keepWanted(settings.node(), settings.stateDir(), events, clock.instant());
+        ServicesExpectedAfterRestore.keepWanted(settings.node(), settings.stateDir(), events, clock.instant());
         StageContext context = new StageContext(settings, clock, events, meters, vertx, readers);
         LateBoundStages later = new LateBoundStages(this::stages, this::checks, running);
         ConfigurationStages configuration = ConfigurationStages.of(context, launch, read, later);
         PlannerThread planner = new PlannerThread(this::plan, events);
 
-        checks = CheckStages.of(context, configuration, later);
-        PrimaryStage primaries =
-                new PrimaryStage(sentinels, settings.stateDir(), checks.addresses(), planner::replan, events, clock);
+        checks = HealthCheckStages.of(context, configuration, later);
+        PrimaryTrackingStage primaries =
+                new PrimaryTrackingStage(sentinels, settings.stateDir(), checks.addresses(), planner::replan, events, clock);
         ProxyStages proxies = ProxyStages.of(context, configuration, checks, primaries, upgraded, otlp, this::stages);
         CertificateStages certificates = CertificateStages.of(context, configuration, proxies.haproxy(), later);
         stages = new QueryableStages(
@@ -167,12 +167,12 @@ class SidecarWiring {
                 proxies.haproxy(),
                 proxies.traefik(),
                 proxies.traefikMetrics(),
-                new TraefikSessions(configuration.poller()),
+                new TraefikDrainProgress(configuration.poller()),
                 requests(configuration, checks, proxies),
-                new UnrenderedServices(),
+                new ServicesMissingFromProxies(),
                 outliers(configuration, checks, proxies, planned, planner::replan, events),
                 frontDoor(context, configuration, proxies, certificates, planned, verdict),
-                new HistoryStage(
+                new HistoryRecordingStage(
                         settings.stateDir(),
                         node,
                         () -> stages().sample(),
@@ -195,7 +195,7 @@ class SidecarWiring {
         running.addAll(inOrder(context, configuration, proxies.feedback(), certificates.orders()));
         notifications.shareWith(new PeerDeliverySync(stages.peers()::fleet, stages.peers()::publishSoon));
         notifications.resume(stages.history().openCauses());
-        running.addAll(List.of(new UncleanStop(settings.stateDir(), notifications::tell)));
+        running.addAll(List.of(new UncleanStopNotifier(settings.stateDir(), notifications::tell)));
     }
 
     private RegistryReplicationStage editions(
@@ -205,12 +205,12 @@ class SidecarWiring {
                 configuration.replica(),
                 configuration.registry(),
                 configuration.distribution()::isByPeers,
-                new EncryptedPeerFetcher(context.vertx(), configuration.peers(), configuration::settings),
+                new PeerSecretsFetcher(context.vertx(), configuration.peers(), configuration::settings),
                 running::reloadAfter,
                 context.events());
     }
 
-    private static RequestCounter requests(ConfigurationStages configuration, CheckStages checks, ProxyStages proxies) {
+    private static RequestCounter requests(ConfigurationStages configuration, HealthCheckStages checks, ProxyStages proxies) {
         return new RequestCounter(new RequestCounter.Inputs(
                 configuration::services,
                 proxies.haproxy().map(HaproxyStage::requests),
@@ -222,7 +222,7 @@ class SidecarWiring {
 
     private static OutlierStage outliers(
             ConfigurationStages configuration,
-            CheckStages checks,
+            HealthCheckStages checks,
             ProxyStages proxies,
             LatestPlan planned,
             Runnable replan,
@@ -258,7 +258,7 @@ class SidecarWiring {
 
     /** Returns all stages in the order in which they start. They stop in reverse, so each comes after those that it needs until it stops. */
     private List<Stage> inOrder(
-            StageContext context, ConfigurationStages configuration, HaproxyFeedback feedback, OrderStage orders) {
+            StageContext context, ConfigurationStages configuration, HaproxyHealthFeedback feedback, OrderStage orders) {
         TraefikPoller poller = configuration.poller();
         List<Stage> all = new ArrayList<>(List.of(new YoungGenerationSizer(), stages.proxyFiles()));
         stages.haproxy().ifPresent(all::add);
@@ -276,31 +276,31 @@ class SidecarWiring {
         all.add(new SecretFileWarnings(context.stateDirectory(), context.events()));
         all.addAll(List.of(
                 registryWatcher(), stages.history(), stages.verdict(), PeriodicTask.releasePages(context.vertx())));
-        all.add(new PublicListener(context.readers(), stages.history(), context.events()));
+        all.add(new PublicStatusServer(context.readers(), stages.history(), context.events()));
         return all;
     }
 
     /** In a file of the built-in templates, HAProxy's checks know nothing that Outrider's do not. */
-    private Optional<Stage> following(StageContext context, HaproxyBackendDiscovery source, HaproxyFeedback feedback) {
-        FollowStage.Followers followers = new FollowStage.Followers(
+    private Optional<Stage> following(StageContext context, HaproxyBackendDiscovery source, HaproxyHealthFeedback feedback) {
+        HaproxyDiscoveryStage.Followers followers = new HaproxyDiscoveryStage.Followers(
                 found -> running.followHaproxy(() -> feedback.adopt(found)), checks::reported);
         return stages.haproxy()
                 .filter(_ -> context.settings().templates().stream()
                         .noneMatch(one -> one.kind().startsWith("builtin:haproxy")))
-                .map(haproxy -> new FollowStage(source, haproxy, followers, context.events()));
+                .map(haproxy -> new HaproxyDiscoveryStage(source, haproxy, followers, context.events()));
     }
 
-    private FrontDoorStage frontDoor(
+    private ProxyVerificationStage frontDoor(
             StageContext context,
             ConfigurationStages configuration,
             ProxyStages proxies,
             CertificateStages certificates,
             LatestPlan planned,
-            VerdictStage verdict) {
+            StatusEvaluationStage verdict) {
         RoutingStage discovery = configuration.discovery();
         WorkerExecutor resolving = context.vertx().createSharedWorkerExecutor("name-lookups", 2);
-        return new FrontDoorStage(
-                new FrontDoorStage.Inputs(
+        return new ProxyVerificationStage(
+                new ProxyVerificationStage.Inputs(
                         planned::get,
                         proxies.outputs()::statuses,
                         configuration.poller(),
@@ -341,8 +341,8 @@ class SidecarWiring {
                 stages.events());
     }
 
-    private static Optional<EventFile> file(NodeSettings.Events wanted) {
-        return wanted.file().map(path -> new EventFile(path, wanted.maxSize(), wanted.keep()));
+    private static Optional<RotatingEventLogFile> file(NodeSettings.Events wanted) {
+        return wanted.file().map(path -> new RotatingEventLogFile(path, wanted.maxSize(), wanted.keep()));
     }
 
     PlanLoop planning() {
@@ -357,7 +357,7 @@ class SidecarWiring {
         planning.plan(request);
     }
 
-    private CheckStages checks() {
+    private HealthCheckStages checks() {
         return checks;
     }
 

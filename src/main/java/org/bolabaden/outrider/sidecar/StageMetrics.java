@@ -10,15 +10,15 @@ import org.bolabaden.outrider.apply.certificates.order.OrderStage;
 import org.bolabaden.outrider.config.distribution.DistributionMetrics;
 import org.bolabaden.outrider.config.registry.running.RegistryMetrics;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryMetrics;
-import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
+import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.plan.PlanMetrics;
-import org.bolabaden.outrider.report.notify.VerdictMetrics;
+import org.bolabaden.outrider.report.notify.OutageAndFaultGauges;
 import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.report.verdict.LatestVerdict;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.ProcessMetrics;
-import org.bolabaden.outrider.support.observe.SampledMeters;
+import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 
 /** Registers the metrics of the stages. */
 final class StageMetrics {
@@ -28,7 +28,7 @@ final class StageMetrics {
      * Returns the metric series of backends and services. They are too many to keep as meters, so they are written at
      * each scrape.
      */
-    static List<MetricsWriter.Source> series(QueryableStages stages, TraefikMetrics traefik) {
+    static List<MetricsWriter.Source> series(QueryableStages stages, TraefikMetricsExporter traefik) {
         return Stream.concat(
                         stages.haproxy().stream().map(haproxy -> haproxy.series(stages::plan)),
                         Stream.of(
@@ -40,19 +40,19 @@ final class StageMetrics {
     }
 
     /** Registers and returns the metrics whose series appear and disappear at run time, such as one for each peer. */
-    static SampledMeters sampled(
+    static DynamicSeriesMeters sampled(
             QueryableStages stages,
-            TraefikMetrics traefik,
+            TraefikMetricsExporter traefik,
             OrderStage orders,
             LatestVerdict verdict,
             MeterRegistry registry) {
-        SampledMeters meters = new SampledMeters(registry);
+        DynamicSeriesMeters meters = new DynamicSeriesMeters(registry);
         stages.primaries().metrics().register(meters);
         stages.peers().register(meters, () -> stages.services().files(), stages.sharing());
         stages.events().counts().register(meters);
         traefik.register(meters);
         orders.register(meters);
-        VerdictMetrics.register(verdict, meters);
+        OutageAndFaultGauges.register(verdict, meters);
         stages.edgeCertificates().register(meters);
         stages.outliers().register(meters);
         stages.frontDoor().register(meters);

@@ -6,11 +6,11 @@ import java.util.Optional;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.systemd.SystemdNotify;
+import org.bolabaden.outrider.support.systemd.SdNotifySender;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /** Reports this sidecar's readiness, health and status to systemd, if it runs as a systemd service. */
-final class SystemdNotifier implements SystemdNotify.Service {
+final class SystemdNotifier implements SdNotifySender.Service {
     // Readiness waits at most this long for the first checks of backends that do not answer.
     private static final Duration FIRST_CHECKS = Duration.ofSeconds(2);
 
@@ -23,8 +23,8 @@ final class SystemdNotifier implements SystemdNotify.Service {
         this.watchdog = watchdog;
     }
 
-    static Optional<SystemdNotify> start(QueryableStages stages, ThreadWatchdog watchdog) {
-        return SystemdNotify.start(
+    static Optional<SdNotifySender> start(QueryableStages stages, ThreadWatchdog watchdog) {
+        return SdNotifySender.start(
                 System.getenv(),
                 new SystemdNotifier(stages, watchdog),
                 fault ->

@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
-import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
+import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
@@ -58,8 +58,8 @@ record CaseContainer(NodeName node, String name, Map<String, String> labels, Lis
     }
 
     /** Returns what Traefik's API lists for these containers under {@code http} or {@code tcp}. */
-    static ApiAdapter.Lists inTraefik(List<CaseContainer> all, String protocol) {
-        ApiAdapter.Lists lists = new ApiAdapter.Lists(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    static ApiConfigParser.Lists inTraefik(List<CaseContainer> all, String protocol) {
+        ApiConfigParser.Lists lists = new ApiConfigParser.Lists(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (int index = 0; index < all.size(); index++) {
             if (all.get(index).running) {
                 all.get(index).addTo(lists, protocol, "172.18.0." + (index + 2) + ":80");
@@ -68,8 +68,8 @@ record CaseContainer(NodeName node, String name, Map<String, String> labels, Lis
         return lists;
     }
 
-    private void addTo(ApiAdapter.Lists lists, String protocol, String address) {
-        TraefikConfigTree tree = LabelAdapter.tree(labels).at(protocol);
+    private void addTo(ApiConfigParser.Lists lists, String protocol, String address) {
+        TraefikConfigTree tree = LabelConfigParser.tree(labels).at(protocol);
         tree.at("middlewares")
                 .node()
                 .forEachEntry((key, value) -> lists.middlewares().add(named(key, value)));

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.health.drain.Drain;
@@ -108,7 +108,7 @@ final class CaseFacts {
     private static boolean serves(CaseContainer container, Service service, Backend backend) {
         return service.route()
                 .map(route -> container.running()
-                        && LabelAdapter.read(container.labels()).http().routers().values().stream()
+                        && LabelConfigParser.read(container.labels()).http().routers().values().stream()
                                 .flatMap(router -> router.rule().stream())
                                 .anyMatch(rule -> rule.answer(route.askedName(), route.path()) == Rule.Answer.YES))
                 .orElseGet(() -> container.publishes(backend.address().port()));

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
@@ -86,7 +86,7 @@ final class CaseFleet {
     private static TraefikConfig loadedByTraefik(Map<String, String> texts) {
         return texts.entrySet().stream()
                 .filter(file -> file.getKey().endsWith(".yaml"))
-                .map(file -> FileAdapter.read(file.getKey(), file.getValue()))
+                .map(file -> FileConfigParser.read(file.getKey(), file.getValue()))
                 .reduce(TraefikConfig.EMPTY, TraefikConfig::with);
     }
 }

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.simulation.disk.Disk;
 import org.bolabaden.outrider.simulation.disk.DiskSystem;
 
@@ -36,7 +36,7 @@ record CaseFolder(Path directory) {
     }
 
     List<JsonNode> list(String name) throws IOException {
-        return FileAdapter.yaml(text(name)).node().valueStream().toList();
+        return FileConfigParser.yaml(text(name)).node().valueStream().toList();
     }
 
     /** Reads a node's files from a disk in memory, so that no path of this machine gets into a result. */

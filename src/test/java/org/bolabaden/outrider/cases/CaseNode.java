@@ -24,26 +24,26 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
-import org.bolabaden.outrider.fleet.holder.CopyEligibility;
+import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
 import org.bolabaden.outrider.fleet.routing.CopyHealthSource;
 import org.bolabaden.outrider.fleet.routing.FleetRouting;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
-import org.bolabaden.outrider.fleet.routing.RoutingCarryOver;
+import org.bolabaden.outrider.fleet.routing.PreviousRoutingState;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
-import org.bolabaden.outrider.fleet.traefik.RouterFile;
+import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouterFile;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
-import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.health.verdicts.Thresholds;
+import org.bolabaden.outrider.health.verdicts.RiseFallThresholds;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
@@ -51,7 +51,7 @@ import org.bolabaden.outrider.plan.Planner;
 /** One node of a case. In each turn it decides the routing, checks the backends and plans. */
 final class CaseNode {
     private static final Optional<TraefikVersion> VERSION = Optional.of(new TraefikVersion(3, 6, 0));
-    private static final Thresholds THRESHOLDS = new Thresholds(2, 2);
+    private static final RiseFallThresholds THRESHOLDS = new RiseFallThresholds(2, 2);
     private static final ProbeResult.Timings ONE_MILLISECOND = new ProbeResult.Timings(0, 0, 0, 0, 1_000_000);
     private static final Set<Integer> FREE_PORTS = Set.of(5432, 6379);
 
@@ -71,7 +71,7 @@ final class CaseNode {
         this.files = folder.configuration(name, now);
         this.entryPoints = folder.list("entry-points.yaml");
         this.facts = facts;
-        RoutingCarryOver blank = RoutingCarryOver.of(
+        PreviousRoutingState blank = PreviousRoutingState.of(
                 SavedRouting.NONE,
                 files,
                 new HopSecret("%032x".formatted(name.value().hashCode())),
@@ -81,7 +81,7 @@ final class CaseNode {
 
     void turn(List<CaseNode> others, Instant now) throws IOException {
         CasePeers peers = new CasePeers(others, facts.dead);
-        Map<CopyEligibility.Of, CopyEligibility> checked = CopyHealthSource.of(
+        Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked = CopyHealthSource.of(
                 routing, id -> Optional.ofNullable(health.get(id)).map(BackendHealth::verdict), facts.drains, now);
         routing = FleetRouting.decide(
                 new FleetRoutingInput(
@@ -123,9 +123,9 @@ final class CaseNode {
     }
 
     /** The leases of the last decision are on the disk by now, and Traefik has loaded its routers. */
-    private PassthroughFacts passing(CasePeers peers) {
-        return new PassthroughFacts(
-                routing.discovered().map(last -> last.passed().toStore()).orElse(PassthroughFacts.NONE.stored()),
+    private PassthroughObservedState passing(CasePeers peers) {
+        return new PassthroughObservedState(
+                routing.discovered().map(last -> last.passed().toStore()).orElse(PassthroughObservedState.NONE.stored()),
                 passedRouters().stream().mapToLong(PassthroughRouters::mark).findFirst(),
                 false,
                 peers.portTests(),
@@ -153,7 +153,7 @@ final class CaseNode {
     /** Returns what this node's Traefik has apart from Outrider's files. */
     TraefikConfig traefik() {
         List<CaseContainer> own = facts.containersOn(name);
-        return ApiAdapter.read(
+        return ApiConfigParser.read(
                 entryPoints,
                 CaseContainer.inTraefik(own, "http"),
                 CaseContainer.inTraefik(own, "tcp"),
@@ -170,7 +170,7 @@ final class CaseNode {
         return routing.planned()
                 .files()
                 .routers()
-                .getOrDefault(RouterFile.PASSED, Optional.empty())
+                .getOrDefault(AuxiliaryRouterFile.PASSED, Optional.empty())
                 .map(PassthroughRouters.class::cast);
     }
 

@@ -10,14 +10,14 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
-import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
-import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
-import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
+import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProber;
+import org.bolabaden.outrider.fleet.holder.PeerElectionReports;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
@@ -42,7 +42,7 @@ record CasePeers(List<CaseNode> all, Map<NodeName, Instant> dead) {
                         part(LocalRoutingReport::ages),
                         part(LocalRoutingReport::gone),
                         dead.keySet())
-                .with(new PeerHolderReports(part(report -> Optional.of(report.holders())), answering, Set.of()));
+                .with(new PeerElectionReports(part(report -> Optional.of(report.holders())), answering, Set.of()));
     }
 
     private <T> Map<NodeName, T> part(Function<LocalRoutingReport, T> of) {
@@ -54,20 +54,20 @@ record CasePeers(List<CaseNode> all, Map<NodeName, Instant> dead) {
     FleetRoutingInput.LinkFacts links() {
         Map<NodeEntryPoint, HopProbeResult> tests = new HashMap<>();
         all.forEach(peer -> tests.put(
-                new NodeEntryPoint(peer.name, EdgeScheme.HTTPS), new HopProbeResult(edge(peer), true, true, true)));
+                new NodeEntryPoint(peer.name, EntryPointScheme.HTTPS), new HopProbeResult(edge(peer), true, true, true)));
         return new FleetRoutingInput.LinkFacts(
-                new KnownHops("the-key-of-this-node", Map.of(), tests, "", tests.keySet(), Map.of()),
+                new HopProbeSnapshot("the-key-of-this-node", Map.of(), tests, "", tests.keySet(), Map.of()),
                 NodeLinkReport.WHOLE,
                 dead);
     }
 
-    PassthroughPortProbes.Results portTests() {
-        return new PassthroughPortProbes.Results(
+    PassthroughPortProber.Results portTests() {
+        return new PassthroughPortProber.Results(
                 ports(all.stream()), ports(all.stream().filter(peer -> dead.containsKey(peer.name))));
     }
 
-    private static Set<PassthroughPortProbes.Port> ports(Stream<CaseNode> peers) {
-        return peers.map(peer -> new PassthroughPortProbes.Port(edge(peer), HTTPS))
+    private static Set<PassthroughPortProber.Port> ports(Stream<CaseNode> peers) {
+        return peers.map(peer -> new PassthroughPortProber.Port(edge(peer), HTTPS))
                 .collect(Collectors.toSet());
     }
 

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.routing.DesiredServicesView;
@@ -22,11 +22,11 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.report.frontdoor.SimulatedWays;
-import org.bolabaden.outrider.report.verdict.DetectedCauses;
+import org.bolabaden.outrider.report.verdict.DetectedFaultCauses;
 import org.bolabaden.outrider.report.verdict.LocalProxyEvidence;
 import org.bolabaden.outrider.report.verdict.NodeState;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
-import org.bolabaden.outrider.report.verdict.ServiceHosts;
+import org.bolabaden.outrider.report.verdict.ServiceHostNameIndex;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -87,8 +87,8 @@ record CaseVerdict(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, I
         return !facts.failingAtTheProxy.contains(host)
                 && node.plan().services().values().stream()
                         .filter(one -> host.isEmpty()
-                                ? one.service().section() == Section.TCP
-                                : ServiceHosts.of(one.service()).anyMatch(host::equals))
+                                ? one.service().section() == ServicesYamlSection.TCP
+                                : ServiceHostNameIndex.of(one.service()).anyMatch(host::equals))
                         .allMatch(one -> one.servers().stream()
                                 .anyMatch(server -> server.serving()
                                         && node.health()
@@ -108,20 +108,20 @@ record CaseVerdict(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, I
                 facts.drains.ofNode(name::equals));
     }
 
-    private DetectedCauses findings(Plan plan) {
+    private DetectedFaultCauses findings(Plan plan) {
         if (node.routing().discovered().isEmpty()) {
-            return DetectedCauses.NONE;
+            return DetectedFaultCauses.NONE;
         }
         List<VerdictInput.OfName> labels = fleet.stream()
                 .flatMap(owner -> SimulatedDecisions.labelFaults(owner.routing()).stream()
                         .map(fault ->
                                 new VerdictInput.OfName(fault, owner.name.value(), servicesAt(fault.host(), plan))))
                 .toList();
-        return new DetectedCauses(SimulatedDecisions.findings(node.routing(), now), labels, Map.of());
+        return new DetectedFaultCauses(SimulatedDecisions.findings(node.routing(), now), labels, Map.of());
     }
 
     private static List<String> servicesAt(String host, Plan plan) {
-        return ServiceHosts.of(plan).getOrDefault(host, List.of()).stream()
+        return ServiceHostNameIndex.of(plan).getOrDefault(host, List.of()).stream()
                 .map(service -> service.name().value())
                 .toList();
     }

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ class BesideFilesTest {
     Path directory;
 
     private static TraefikConfigTree read(Path file) throws IOException {
-        return FileAdapter.yaml(Files.readString(file));
+        return FileConfigParser.yaml(Files.readString(file));
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -61,7 +61,7 @@ class UpgradedSettingsTest {
         assertThat(ended.exit()).as(ended.said()).isZero();
         // This reader refuses a key that stands twice.
         Deployment.yaml(file);
-        return FileAdapter.yaml(Deployment.text(file)).node();
+        return FileConfigParser.yaml(Deployment.text(file)).node();
     }
 
     private static List<String> trusted(JsonNode settings, String entryPoint) {

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.secret.EnvironmentFile;
@@ -71,7 +71,7 @@ class EmojiReadBackTest {
         for (String quote : List.of("\"", "'", "\"\"\"", "'''")) {
             String file = "# " + text + "\n[http.routers.a]\nrule = " + quote + text + quote + "\n";
 
-            assertIsTheText(FileAdapter.read("a.toml", file)
+            assertIsTheText(FileConfigParser.read("a.toml", file)
                     .http()
                     .routers()
                     .get("a@file")

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.TestBackends;
-import org.bolabaden.outrider.config.registry.settings.PoolRules;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.outliers.Outliers;
@@ -34,7 +34,7 @@ class ActivePassiveRuleTest {
         }
         PlanInput input = new PlanInput(
                 TestBackends.registry(ledger),
-                PoolRules.DEFAULT,
+                LoadBalancingSettings.DEFAULT,
                 held,
                 Map.of(),
                 Drains.NONE,

@@ -24,12 +24,12 @@ import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.CheckInterval;
-import org.bolabaden.outrider.health.verdicts.CheckPacing;
+import org.bolabaden.outrider.health.verdicts.RelaxedIntervalPolicy;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
 import org.bolabaden.outrider.health.verdicts.OnDemandChecks;
-import org.bolabaden.outrider.health.verdicts.Thresholds;
+import org.bolabaden.outrider.health.verdicts.RiseFallThresholds;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.Event.Level;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,7 @@ class HealthEventReporterTest {
     private Instant now = Instant.parse("2026-11-22T10:00:00Z");
     private final HealthTracker board = new HealthTracker(
             new Judgement(
-                    new Thresholds(1, 1),
+                    new RiseFallThresholds(1, 1),
                     new CheckInterval(Duration.ofMillis(250), 0, Optional.empty()),
                     Optional.empty(),
                     false),
@@ -57,7 +57,7 @@ class HealthEventReporterTest {
                                     .backend(change.backend().id().endpoint())
                                     .reason("seen")),
             new NobodyElsewhere(),
-            CheckPacing.CLOSE,
+            RelaxedIntervalPolicy.CLOSE,
             OnDemandChecks.NONE);
     private final HealthEventReporter reports =
             new HealthEventReporter(events::add, () -> registry, () -> Drains.NONE, Set::of, board, () -> now);

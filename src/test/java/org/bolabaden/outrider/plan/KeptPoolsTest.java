@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.DecidingRule;
-import org.bolabaden.outrider.support.observe.MemoizedResults;
+import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +32,7 @@ class KeptPoolsTest {
                     TestBackends.peer(service, service.equals("wiki") ? "serviced" : "far", 80)))
             .toList();
 
-    private final MemoizedResults<ServiceName, PlannedPool> kept = new MemoizedResults<>();
+    private final KeyedMemoizer<ServiceName, ServicePlanResult> kept = new KeyedMemoizer<>();
 
     @Test
     void keptPoolsChangeNoPlan() {

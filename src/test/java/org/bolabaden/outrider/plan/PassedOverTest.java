@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.TestBackends;
-import org.bolabaden.outrider.config.registry.settings.PoolRules;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
@@ -33,7 +33,7 @@ class PassedOverTest {
         Backend other = SHOP.backends().getLast();
         PlanInput input = new PlanInput(
                 TestBackends.registry(SHOP),
-                PoolRules.DEFAULT,
+                LoadBalancingSettings.DEFAULT,
                 Map.of(home.id(), here, other.id(), judged(Status.UP, DecidingRule.FIRST_CHECK, 200)),
                 Map.of(),
                 drains,

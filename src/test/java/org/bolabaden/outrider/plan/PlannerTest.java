@@ -23,7 +23,7 @@ import net.jqwik.api.Provide;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.TestBackends;
-import org.bolabaden.outrider.config.registry.settings.PoolRules;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.MaintenanceWindow.Mode;
 import org.bolabaden.outrider.config.registry.values.Weight;
@@ -55,7 +55,7 @@ class PlannerTest {
 
     private static List<ServerPlan> plan(List<Backend> backends, Map<BackendId, BackendVerdict> verdicts) {
         return Planner.plan(
-                        1, PlanInput.judged(registry(service(backends)), PoolRules.DEFAULT, verdicts, Instant.EPOCH))
+                        1, PlanInput.judged(registry(service(backends)), LoadBalancingSettings.DEFAULT, verdicts, Instant.EPOCH))
                 .plan()
                 .services()
                 .values()

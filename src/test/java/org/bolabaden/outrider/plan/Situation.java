@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Node;
-import org.bolabaden.outrider.config.registry.PrimarySource;
+import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.TestBackends;
-import org.bolabaden.outrider.config.registry.settings.PoolRules;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.MaintenanceWindow;
 import org.bolabaden.outrider.config.registry.values.MaintenanceWindow.Mode;
@@ -31,8 +31,8 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.DecidingRule;
 import org.bolabaden.outrider.health.verdicts.Evidence;
-import org.bolabaden.outrider.health.weights.PoolShares;
-import org.bolabaden.outrider.health.weights.WeightShare;
+import org.bolabaden.outrider.health.weights.PoolWeightAdjustments;
+import org.bolabaden.outrider.health.weights.ReducedWeight;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /**
@@ -46,14 +46,14 @@ public final class Situation {
     private final Map<ServiceName, List<MaintenanceWindow>> ofServices = new LinkedHashMap<>();
     private final Map<NodeName, Node> nodes = new LinkedHashMap<>();
     private final Map<BackendId, BackendSnapshot> held = new LinkedHashMap<>();
-    private final Map<ServiceName, PrimarySource> sources = new LinkedHashMap<>();
+    private final Map<ServiceName, PrimaryDetectionMethod> sources = new LinkedHashMap<>();
     private final Map<ServiceName, Primary> primaries = new LinkedHashMap<>();
     private final Map<ServiceName, ServiceName> readPools = new LinkedHashMap<>();
     private final Map<BackendId, String> ejected = new LinkedHashMap<>();
-    private PoolRules rules = PoolRules.DEFAULT;
+    private LoadBalancingSettings rules = LoadBalancingSettings.DEFAULT;
     private PlanCarryOver before = PlanCarryOver.NONE;
     private Drains drains = Drains.NONE;
-    private Map<ServiceName, PoolShares> shares = Map.of();
+    private Map<ServiceName, PoolWeightAdjustments> shares = Map.of();
     private Instant now = NOW;
 
     public static Backend peer(String node) {
@@ -116,30 +116,30 @@ public final class Situation {
         return up(backend);
     }
 
-    Situation shares(PoolShares asked) {
+    Situation shares(PoolWeightAdjustments asked) {
         shares = Map.of(new ServiceName("site"), asked);
         return this;
     }
 
     Situation lowered(Backend backend, int percent) {
-        return shares(new PoolShares(
-                Map.of(backend.id(), new WeightShare(new Percent(percent), "slow: 260 ms, the others 52 ms")),
+        return shares(new PoolWeightAdjustments(
+                Map.of(backend.id(), new ReducedWeight(new Percent(percent), "slow: 260 ms, the others 52 ms")),
                 Optional.empty(),
                 Optional.empty()));
     }
 
     Situation slowStart(Duration time) {
-        rules = new PoolRules(Optional.of(time), rules.latencyWeights(), rules.panic(), true);
+        rules = new LoadBalancingSettings(Optional.of(time), rules.latencyWeights(), rules.panic(), true);
         return this;
     }
 
     Situation withoutLocalFirst() {
-        rules = new PoolRules(rules.slowStart(), rules.latencyWeights(), rules.panic(), false);
+        rules = new LoadBalancingSettings(rules.slowStart(), rules.latencyWeights(), rules.panic(), false);
         return this;
     }
 
     Situation panicBelow(int threshold) {
-        rules = new PoolRules(rules.slowStart(), rules.latencyWeights(), Optional.of(new Percent(threshold)), true);
+        rules = new LoadBalancingSettings(rules.slowStart(), rules.latencyWeights(), Optional.of(new Percent(threshold)), true);
         return this;
     }
 
@@ -173,7 +173,7 @@ public final class Situation {
 
     /** The service {@code site} has one primary at the most, which is asked for by {@code ROLE}. */
     Situation withPrimary() {
-        sources.put(new ServiceName("site"), new PrimarySource.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF));
+        sources.put(new ServiceName("site"), new PrimaryDetectionMethod.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF));
         return this;
     }
 

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.routes.HopSecrets;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SpilloverPoolTest {
     private static final Service SHOP = DiscoveredServices.of("shop.example.org")
-            .by(EntryPointForwarding.HopKind.PROXY)
+            .by(RouteForwardingPlan.HopKind.PROXY)
             .here("node1", "https://10.8.0.1")
             .at("node2", "https://10.8.0.2")
             .build();
@@ -63,6 +63,6 @@ class SpilloverPoolTest {
     private static NodeForwardingConfig.Target node(int number) {
         URI edge = URI.create("https://10.8.0." + number);
         return new NodeForwardingConfig.Target(
-                new NodeName("node" + number), EdgeScheme.HTTPS, edge, Endpoint.of(edge));
+                new NodeName("node" + number), EntryPointScheme.HTTPS, edge, Endpoint.of(edge));
     }
 }

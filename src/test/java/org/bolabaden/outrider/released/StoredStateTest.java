@@ -11,10 +11,10 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.HopsFile;
-import org.bolabaden.outrider.fleet.gone.GoneNamesFile;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshotFile;
+import org.bolabaden.outrider.fleet.gone.GoneServicesFile;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
-import org.bolabaden.outrider.fleet.peers.PeerFile;
+import org.bolabaden.outrider.fleet.peers.PeerReportsFile;
 import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.health.drain.DrainFile;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
@@ -93,13 +93,13 @@ class StoredStateTest {
         StoredFiles.assertReleasedAreWrittenBack(
                 "hops.json",
                 scratch,
-                (from, to) -> HopsFile.in(to).write(HopsFile.in(from).read()));
+                (from, to) -> HopProbeSnapshotFile.in(to).write(HopProbeSnapshotFile.in(from).read()));
     }
 
     @Test
     void goneAndForgottenNamesAreWrittenBackUnchanged() throws Exception {
         StoredFiles.assertReleasedAreWrittenBack(
-                "gone.json", scratch, (from, to) -> GoneNamesFile.write(to, GoneNamesFile.read(from)));
+                "gone.json", scratch, (from, to) -> GoneServicesFile.write(to, GoneServicesFile.read(from)));
     }
 
     @Test
@@ -110,8 +110,8 @@ class StoredStateTest {
                     .path("peers")
                     .forEach(peer ->
                             members.put(new NodeName(peer.path("node").asText()), URI.create("http://peer.test")));
-            PeerFile.in(to)
-                    .write(Peers.NONE.following(members, PeerFile.in(from).read(), false, Instant.EPOCH));
+            PeerReportsFile.in(to)
+                    .write(Peers.NONE.following(members, PeerReportsFile.in(from).read(), false, Instant.EPOCH));
         });
     }
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.dns.DesiredRecord;
 import org.bolabaden.outrider.apply.dns.DesiredRecords;
-import org.bolabaden.outrider.apply.dns.ProxyHealth;
+import org.bolabaden.outrider.apply.dns.LocalProxyHealth;
 import org.bolabaden.outrider.apply.dns.RecordKey;
 import org.bolabaden.outrider.apply.dns.update.SimulatedKeeper;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
@@ -45,7 +45,7 @@ final class Node {
     private Optional<SimulatedSidecar> sidecar = Optional.empty();
     private Optional<Primary> inForce = Optional.empty();
     private Optional<PrimaryStateFile> written = Optional.empty();
-    private ProxyHealth edge = ProxyHealth.UNKNOWN;
+    private LocalProxyHealth edge = LocalProxyHealth.UNKNOWN;
     private boolean edgeDead;
     private boolean starting;
     private boolean down;

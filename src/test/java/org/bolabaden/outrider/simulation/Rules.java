@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.bolabaden.outrider.apply.dns.Change;
+import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 import org.bolabaden.outrider.apply.haproxy.sync.AppliedPlan;
 import org.bolabaden.outrider.apply.haproxy.sync.SimulatedDriver;
@@ -305,12 +305,12 @@ final class Rules {
     }
 
     /** Rule 6, our own record only: a node touches the record with its mark, and no change leaves a name without any. */
-    void ownRecordOnly(String node, Change change, List<ZoneRecord> before) {
-        ZoneRecord touched = change instanceof Change.Update update ? update.before() : change.record();
+    void ownRecordOnly(String node, ZoneChange change, List<ZoneRecord> before) {
+        ZoneRecord touched = change instanceof ZoneChange.Update update ? update.before() : change.record();
         if (!touched.mark().isOf(node)) {
             broken(6, node + " touches a record that is not its own: " + change.words());
         }
-        boolean deletes = change instanceof Change.Delete;
+        boolean deletes = change instanceof ZoneChange.Delete;
         boolean alone = before.stream()
                 .filter(record -> record.key().equals(touched.key()))
                 .allMatch(record -> record.id().equals(touched.id()));

@@ -12,24 +12,24 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.PeerEvents;
-import org.bolabaden.outrider.fleet.peers.PeerFile;
-import org.bolabaden.outrider.fleet.peers.PeerStage;
+import org.bolabaden.outrider.fleet.peers.PeerReportsFile;
+import org.bolabaden.outrider.fleet.peers.PeerReportStage;
 import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.health.drain.DrainId;
-import org.bolabaden.outrider.health.drain.DrainSource;
+import org.bolabaden.outrider.health.drain.PeerDrainSupplier;
 import org.bolabaden.outrider.health.drain.Drains;
 
-/** What a simulated sidecar knows of the others, as {@link PeerStage} keeps it. */
-public final class SimulatedPeers implements DrainSource {
+/** What a simulated sidecar knows of the others, as {@link PeerReportStage} keeps it. */
+public final class SimulatedPeers implements PeerDrainSupplier {
     private final SimulatedMachine machine;
-    private final PeerFile file;
+    private final PeerReportsFile file;
     private final Runnable drained;
     private final Map<NodeName, NodeReport> remembered;
     private Peers fleet = Peers.NONE;
 
     SimulatedPeers(SimulatedMachine machine, Path stateDirectory, Runnable drained) {
         this.machine = machine;
-        this.file = PeerFile.in(stateDirectory);
+        this.file = PeerReportsFile.in(stateDirectory);
         this.drained = drained;
         this.remembered = read();
     }

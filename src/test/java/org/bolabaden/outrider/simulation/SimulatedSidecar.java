@@ -23,14 +23,14 @@ import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.apply.render.OutputUpdater;
 import org.bolabaden.outrider.apply.render.RenderSchedule;
 import org.bolabaden.outrider.apply.render.SimulatedOutputs;
-import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.apply.render.model.LocalTraefikModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
-import org.bolabaden.outrider.config.registry.running.RegistryStage;
+import org.bolabaden.outrider.config.registry.running.RegistryReloadStage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -46,7 +46,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
-import org.bolabaden.outrider.health.verdicts.CheckPacing;
+import org.bolabaden.outrider.health.verdicts.RelaxedIntervalPolicy;
 import org.bolabaden.outrider.health.verdicts.HealthEvents;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
@@ -72,7 +72,7 @@ public final class SimulatedSidecar {
     private static final long LONGEST_SLEEP = 3_600_000_000_000L;
 
     private final SimulatedMachine machine;
-    private final RegistryStage registry;
+    private final RegistryReloadStage registry;
     private final HealthTracker board;
     private final SimulatedPeers peers;
     private final DrainStage drains;
@@ -105,12 +105,12 @@ public final class SimulatedSidecar {
         this.machine = machine;
         ConfigurationDirectory files = new ConfigurationDirectory(machine.directory(), Map.of());
         NodeSettings settings = files.settings();
-        registry = new RegistryStage(
+        registry = new RegistryReloadStage(
                 files,
                 new RegistryHistory(files, settings.stateDir(), machine),
                 machine.clock(),
                 machine,
-                new RegistryStage.Start(settings, Optional.empty(), machine.has(Mistake.IGNORES_THE_SHRINK_GUARD)),
+                new RegistryReloadStage.Start(settings, Optional.empty(), machine.has(Mistake.IGNORES_THE_SHRINK_GUARD)),
                 write -> machine.later(HISTORY, write));
         probes = new SimulatedProbes(machine, this::running);
         board = new HealthTracker(
@@ -119,7 +119,7 @@ public final class SimulatedSidecar {
                 machine::chance,
                 this::changed,
                 probes,
-                CheckPacing.CLOSE,
+                RelaxedIntervalPolicy.CLOSE,
                 OnDemandChecks.NONE);
         peers = new SimulatedPeers(machine, settings.stateDir(), this::planSoon);
         drains = new DrainStage(settings.stateDir(), settings.node(), () -> peers, machine, machine.clock());
@@ -142,7 +142,7 @@ public final class SimulatedSidecar {
                 settings.stateDir().resolve("outputs"),
                 machine.has(Mistake.WRITES_UNVALIDATED)
                         ? Map.of()
-                        : Map.of(ProxyKind.HAPROXY, (OutputCheck) machine::judge),
+                        : Map.of(ProxyKind.HAPROXY, (RenderedConfigCheck) machine::judge),
                 Map.of(ProxyKind.HAPROXY, driver.reload()),
                 commands,
                 machine,

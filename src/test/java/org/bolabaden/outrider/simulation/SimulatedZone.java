@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
-import org.bolabaden.outrider.apply.dns.Change;
+import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.OwnerTag;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
-import org.bolabaden.outrider.apply.dns.update.Zone;
+import org.bolabaden.outrider.apply.dns.update.DnsZoneClient;
 import org.bolabaden.outrider.apply.dns.update.ZoneException;
 import org.bolabaden.outrider.apply.dns.update.ZoneFaults;
 import org.bolabaden.outrider.simulation.disk.ProcessEnded;
@@ -41,8 +41,8 @@ final class SimulatedZone {
     }
 
     /** The zone as one node's process reaches it. */
-    Zone of(String node, BooleanSupplier alive, BooleanSupplier reached, boolean reckless) {
-        return new Zone() {
+    DnsZoneClient of(String node, BooleanSupplier alive, BooleanSupplier reached, boolean reckless) {
+        return new DnsZoneClient() {
             @Override
             public List<ZoneRecord> records(List<String> names) throws ZoneException {
                 call();
@@ -54,7 +54,7 @@ final class SimulatedZone {
             }
 
             @Override
-            public void apply(Change change) throws ZoneException {
+            public void apply(ZoneChange change) throws ZoneException {
                 call();
                 if (!change(node, change)) {
                     throw ZoneFaults.conflict("the zone is not as it was read");
@@ -94,19 +94,19 @@ final class SimulatedZone {
         return all;
     }
 
-    private boolean change(String node, Change change) {
+    private boolean change(String node, ZoneChange change) {
         rules.ownRecordOnly(node, change, List.copyOf(records));
         return switch (change) {
-            case Change.Create create -> {
+            case ZoneChange.Create create -> {
                 boolean taken = records.stream()
                         .anyMatch(record -> record.key().equals(create.record().key())
                                 && record.address().equals(create.record().address()));
                 yield !taken && records.add(named(create.record(), "r" + made++));
             }
-            case Change.Update update ->
+            case ZoneChange.Update update ->
                 records.removeIf(record -> record.id().equals(update.before().id()))
                         && records.add(named(update.record(), update.before().id()));
-            case Change.Delete delete ->
+            case ZoneChange.Delete delete ->
                 records.removeIf(record -> record.id().equals(delete.record().id()));
         };
     }

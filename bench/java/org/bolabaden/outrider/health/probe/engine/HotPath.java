@@ -16,22 +16,22 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
-import org.bolabaden.outrider.config.registry.checks.StatusRanges;
+import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
+import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.protocols.HttpProber;
 import org.bolabaden.outrider.health.probe.protocols.NextStep;
 import org.bolabaden.outrider.health.probe.protocols.Prober;
 import org.bolabaden.outrider.health.verdicts.CheckInterval;
-import org.bolabaden.outrider.health.verdicts.CheckPacing;
+import org.bolabaden.outrider.health.verdicts.RelaxedIntervalPolicy;
 import org.bolabaden.outrider.health.verdicts.OnDemandChecks;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
-import org.bolabaden.outrider.health.verdicts.Thresholds;
+import org.bolabaden.outrider.health.verdicts.RiseFallThresholds;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -76,7 +76,7 @@ public class HotPath {
         Check check = new Check.Http(
                 new Check.Common(schedule),
                 new Check.Http.Request("GET", "/", Optional.empty(), Map.of()),
-                Check.Http.Expectation.of(StatusRanges.DEFAULT, body),
+                Check.Http.Expectation.of(HttpStatusRanges.DEFAULT, body),
                 Optional.empty(),
                 HttpVersion.HTTP_1_1);
         Endpoint at = new Endpoint("127.0.0.1", 80);
@@ -100,7 +100,7 @@ public class HotPath {
     public void fill() {
         IntStream.range(0, BACKENDS).forEach(i -> queue.schedule(new Entry(), random.nextLong(INTERVAL)));
         HealthTracker.Judgement judgement = new HealthTracker.Judgement(
-                new Thresholds(3, 2),
+                new RiseFallThresholds(3, 2),
                 new CheckInterval(Duration.ofMillis(250), 0.2, Optional.empty()),
                 Optional.empty(),
                 true);
@@ -110,7 +110,7 @@ public class HotPath {
                 random::nextDouble,
                 change -> {},
                 new NobodyElsewhere(),
-                CheckPacing.CLOSE,OnDemandChecks.NONE);
+                RelaxedIntervalPolicy.CLOSE,OnDemandChecks.NONE);
         board.replace(List.of(backend));
         passed = new ProbeResult(
                 Instant.now(),
@@ -125,7 +125,7 @@ public class HotPath {
     @Benchmark
     public NextStep answerJudged() {
         Prober conversation = plain.begin();
-        conversation.connected(Instant.EPOCH, ProbeTargetDetails.NOTHING);
+        conversation.connected(Instant.EPOCH, ProbeResultDetails.NOTHING);
         return conversation.received(answer.rewind());
     }
 
@@ -133,14 +133,14 @@ public class HotPath {
     @Benchmark
     public NextStep answerWithBodyJudged() {
         Prober conversation = expectingText.begin();
-        conversation.connected(Instant.EPOCH, ProbeTargetDetails.NOTHING);
+        conversation.connected(Instant.EPOCH, ProbeResultDetails.NOTHING);
         return conversation.received(answer.rewind());
     }
 
     /** The request's bytes into the buffer that the system call takes. */
     @Benchmark
     public ByteBuffer requestWritten() {
-        NextStep.Say request = (NextStep.Say) plain.begin().connected(Instant.EPOCH, ProbeTargetDetails.NOTHING);
+        NextStep.Say request = (NextStep.Say) plain.begin().connected(Instant.EPOCH, ProbeResultDetails.NOTHING);
         scratch.clear();
         request.writeTo(scratch);
         return scratch.flip();

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.apply.proxyfiles.ProxyFiles;
+import org.bolabaden.outrider.apply.proxyfiles.AuxiliaryProxyFileWriter;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.support.files.FileErrors;
-import org.bolabaden.outrider.support.files.StateWriter;
+import org.bolabaden.outrider.support.files.FileErrorMessages;
+import org.bolabaden.outrider.support.files.MonitoredStateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -25,7 +25,7 @@ final class CertificateDeployer {
     private static final Duration COMPARE_AGAIN = Duration.ofSeconds(30);
     private static final int HTTPS = 443;
 
-    private final ProxyFiles files;
+    private final AuxiliaryProxyFileWriter files;
     private final Optional<Path> traefikOutput;
     private final int traefikPort;
     private final Optional<Path> haproxy;
@@ -42,7 +42,7 @@ final class CertificateDeployer {
      *
      * @param worker the process id of HAProxy's worker; empty while it does not answer
      */
-    CertificateDeployer(NodeSettings settings, ProxyFiles files, Supplier<Optional<Long>> worker) {
+    CertificateDeployer(NodeSettings settings, AuxiliaryProxyFileWriter files, Supplier<Optional<Long>> worker) {
         this.files = files;
         this.traefikOutput = CertificatePaths.traefikOutput(settings);
         this.traefikPort = settings.discovery()
@@ -76,7 +76,7 @@ final class CertificateDeployer {
         return faults;
     }
 
-    private static Optional<CertificateFault> write(String proxy, Path place, StateWriter.Writing writing) {
+    private static Optional<CertificateFault> write(String proxy, Path place, MonitoredStateWriter.Writing writing) {
         try {
             writing.write();
             return Optional.empty();
@@ -84,7 +84,7 @@ final class CertificateDeployer {
             return Optional.of(new CertificateFault(
                     place.toString(),
                     "The certificates for " + proxy + " cannot be written",
-                    FileErrors.words(failed),
+                    FileErrorMessages.words(failed),
                     "Outrider's user must be able to write " + place + ", and the proxy's user to read it."));
         }
     }
@@ -96,7 +96,7 @@ final class CertificateDeployer {
         }
         try {
             told = Optional.empty();
-            new HaproxyCertificateSocket(socket.get(), haproxy.get()).follow(certificates);
+            new HaproxyCertificateUpdater(socket.get(), haproxy.get()).follow(certificates);
             told = now;
             return Optional.empty();
         } catch (IOException failed) {

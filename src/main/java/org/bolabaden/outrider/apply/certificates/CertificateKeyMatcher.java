@@ -34,7 +34,7 @@ final class CertificateKeyMatcher {
     private static final int LONGEST_CHAIN = 6;
     private static final Pattern HOST_AS_NAME = Pattern.compile("CN=[a-z0-9*][a-z0-9.-]*\\.[a-z]+(,|$)");
 
-    private final Map<Path, PemText> files;
+    private final Map<Path, ParsedPem> files;
     private final CertificateOrigin origin;
     private final Map<CertificateWithKey, Path> found = new LinkedHashMap<>();
     private final Set<PrivateKey> paired = new HashSet<>();
@@ -44,7 +44,7 @@ final class CertificateKeyMatcher {
      * Pairs the certificates with their keys. An unusable certificate that has already expired is ignored as a
      * leftover.
      */
-    CertificateKeyMatcher(Map<Path, PemText> files, CertificateOrigin origin, Instant now) {
+    CertificateKeyMatcher(Map<Path, ParsedPem> files, CertificateOrigin origin, Instant now) {
         this.files = files;
         this.origin = origin;
         Set<X509Certificate> seen = new HashSet<>();
@@ -86,14 +86,14 @@ final class CertificateKeyMatcher {
 
     /** Returns true for a root of X.509 version 1, which cannot say that it is one. Some vendors' bundles end with one. */
     private static boolean isOldRoot(X509Certificate one) {
-        return one.getVersion() == 1 && CertificateChecks.isRoot(one);
+        return one.getVersion() == 1 && CertificateValidator.isRoot(one);
     }
 
     private void pair(Path file, X509Certificate leaf, Instant now) {
         try {
             PrivateKey key = nearestFirst(file)
                     .flatMap(other -> other.getValue().keys().stream())
-                    .filter(one -> CertificateChecks.isPair(leaf.getPublicKey(), one))
+                    .filter(one -> CertificateValidator.isPair(leaf.getPublicKey(), one))
                     .findFirst()
                     .orElseThrow(
                             () -> new UnusableCertificateException(
@@ -114,7 +114,7 @@ final class CertificateKeyMatcher {
     /** Builds the chain without the root, which clients must have themselves. */
     private List<X509Certificate> chain(Path file, X509Certificate leaf, Predicate<Path> searched) {
         List<X509Certificate> chain = new ArrayList<>(List.of(leaf));
-        while (chain.size() < LONGEST_CHAIN && !CertificateChecks.isRoot(chain.getLast())) {
+        while (chain.size() < LONGEST_CHAIN && !CertificateValidator.isRoot(chain.getLast())) {
             X509Certificate last = chain.getLast();
             Optional<X509Certificate> issuer = nearestFirst(file)
                     .filter(other -> searched.test(other.getKey()))
@@ -123,9 +123,9 @@ final class CertificateKeyMatcher {
                     .filter(one -> one.getNotAfter()
                             .toInstant()
                             .isAfter(leaf.getNotBefore().toInstant()))
-                    .filter(one -> !chain.contains(one) && CertificateChecks.isSignedBy(last, one))
+                    .filter(one -> !chain.contains(one) && CertificateValidator.isSignedBy(last, one))
                     .findFirst()
-                    .filter(one -> !CertificateChecks.isRoot(one));
+                    .filter(one -> !CertificateValidator.isRoot(one));
             if (issuer.isEmpty()) {
                 break;
             }
@@ -138,7 +138,7 @@ final class CertificateKeyMatcher {
      * Sorts the files by the similarity of their paths. Trying a key costs a signature, and the right key usually has
      * the most similar path.
      */
-    private Stream<Map.Entry<Path, PemText>> nearestFirst(Path file) {
+    private Stream<Map.Entry<Path, ParsedPem>> nearestFirst(Path file) {
         char[] path = file.toString().toCharArray();
         return files.entrySet().stream().sorted(Comparator.comparingInt(other -> {
             int differs = Arrays.mismatch(path, other.getKey().toString().toCharArray());

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
-import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 
 /**
  * Decides between certificates for the same names, in the same way on every node.
@@ -31,25 +31,25 @@ public final class CertificateRanking {
     private CertificateRanking() {}
 
     /** Returns a comparator by which the better certificate is the greater one. */
-    public static Comparator<CertificateFacts> at(Instant now) {
-        return Comparator.comparing((CertificateFacts one) -> validity(one, now))
-                .thenComparing(CertificateFacts::notBefore)
-                .thenComparing(CertificateFacts::fingerprint)
-                .thenComparing(CertificateFacts::issuers);
+    public static Comparator<CertificateMetadata> at(Instant now) {
+        return Comparator.comparing((CertificateMetadata one) -> validity(one, now))
+                .thenComparing(CertificateMetadata::notBefore)
+                .thenComparing(CertificateMetadata::fingerprint)
+                .thenComparing(CertificateMetadata::issuers);
     }
 
     /** Returns the best certificate for each set of names. */
-    public static SortedMap<CertificateDomains, CertificateFacts> of(Collection<CertificateFacts> all, Instant now) {
-        SortedMap<CertificateDomains, CertificateFacts> winners = new TreeMap<>();
+    public static SortedMap<CertificateDomains, CertificateMetadata> of(Collection<CertificateMetadata> all, Instant now) {
+        SortedMap<CertificateDomains, CertificateMetadata> winners = new TreeMap<>();
         all.forEach(one -> winners.merge(one.names(), one, BinaryOperator.maxBy(at(now))));
         return winners;
     }
 
-    public static boolean isValid(CertificateFacts certificate, Instant now) {
+    public static boolean isValid(CertificateMetadata certificate, Instant now) {
         return validity(certificate, now) == Validity.VALID;
     }
 
-    private static Validity validity(CertificateFacts certificate, Instant now) {
+    private static Validity validity(CertificateMetadata certificate, Instant now) {
         if (certificate.isExpired(now)) {
             return Validity.EXPIRED;
         }

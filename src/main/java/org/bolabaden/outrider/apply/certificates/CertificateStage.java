@@ -10,32 +10,32 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.proxyfiles.ProxyFiles;
+import org.bolabaden.outrider.apply.proxyfiles.AuxiliaryProxyFileWriter;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.certificates.CertificatePeers;
-import org.bolabaden.outrider.fleet.certificates.CertificateReport;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificateSource;
+import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseSource;
-import org.bolabaden.outrider.support.files.FileErrors;
+import org.bolabaden.outrider.support.cause.FaultCauseProvider;
+import org.bolabaden.outrider.support.files.FileErrorMessages;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 
 /**
  * Keeps the certificates of the fleet on this node while {@code certificates:} is set. Without it, the stage has no
  * thread.
  */
-public final class CertificateStage implements Stage, FleetCertificates, CauseSource {
+public final class CertificateStage implements Stage, FleetCertificates, FaultCauseProvider {
     private final CertificateSyncWorker.Surroundings context;
     private final Runnable reportListener;
     private final Runnable orderer;
     private volatile Optional<Running> running = Optional.empty();
     private volatile Optional<Registry> registry = Optional.empty();
-    private volatile String orders = CertificateReport.NO_ORDERS;
+    private volatile String orders = NodeCertificateInventory.NO_ORDERS;
     private Optional<NodeSettings> settings = Optional.empty();
 
     private record Running(CertificateStore held, CertificateSyncWorker keeper) {}
@@ -48,8 +48,8 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
      * @param orderer is run when {@link #held} or {@link #peers} has changed, and must not block
      */
     public CertificateStage(
-            CertificatePeers peers,
-            ProxyFiles files,
+            PeerCertificateSource peers,
+            AuxiliaryProxyFileWriter files,
             Supplier<Optional<Long>> haproxyWorker,
             Runnable reportListener,
             Runnable orderer,
@@ -63,7 +63,7 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
                 () -> registry.map(TlsHostNames::of).orElse(Set.of()),
                 haproxyWorker,
                 this::changed,
-                new CertificateFaultLog(events),
+                new CertificateFaultTracker(events),
                 events,
                 clock);
     }
@@ -110,14 +110,14 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
             return List.of(new CertificateFault(
                     CertificatePaths.TRAEFIK_FILE,
                     "Traefik keeps certificates that are no longer renewed",
-                    FileErrors.words(failed),
+                    FileErrorMessages.words(failed),
                     "Remove the file."));
         }
     }
 
     /** Returns this node's report for its peers, or empty if {@code certificates:} is not set. */
-    public Optional<CertificateReport> report() {
-        return running.map(now -> new CertificateReport(now.held().facts(), orders));
+    public Optional<NodeCertificateInventory> report() {
+        return running.map(now -> new NodeCertificateInventory(now.held().facts(), orders));
     }
 
     /** Returns the certificate with this fingerprint, including its private key. The caller must seal it. */
@@ -176,7 +176,7 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
     }
 
     @Override
-    public Stream<Heartbeat> heartbeats() {
+    public Stream<ThreadHeartbeat> heartbeats() {
         return running.stream().map(now -> now.keeper().heartbeat());
     }
 

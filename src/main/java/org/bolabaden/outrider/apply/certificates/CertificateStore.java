@@ -12,14 +12,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
-import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
-import org.bolabaden.outrider.fleet.certificates.CertificateReport;
+import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
+import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.files.DurableDirectory;
-import org.bolabaden.outrider.support.files.FileErrors;
-import org.bolabaden.outrider.support.files.StateWriter;
+import org.bolabaden.outrider.support.files.FileErrorMessages;
+import org.bolabaden.outrider.support.files.MonitoredStateWriter;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
@@ -30,7 +30,7 @@ final class CertificateStore {
 
     private final Path directory;
     private final EventSink events;
-    private final StateWriter disk;
+    private final MonitoredStateWriter disk;
     private final SortedMap<CertificateDomains, CertificateWithKey> held = new TreeMap<>();
     private final Set<CertificateDomains> unsaved = new TreeSet<>();
     private volatile List<CertificateWithKey> all = List.of();
@@ -45,7 +45,7 @@ final class CertificateStore {
         this.directory = stateDirectory.resolve("certificates").resolve("held");
         this.events = events;
         this.disk =
-                new StateWriter(events, "after a restart, certificates would have to be fetched or requested again");
+                new MonitoredStateWriter(events, "after a restart, certificates would have to be fetched or requested again");
         boolean whole = Files.isDirectory(directory) && load(directory, now);
         unsaved.clear();
         if (!whole) {
@@ -70,7 +70,7 @@ final class CertificateStore {
             }
             return whole;
         } catch (IOException failed) {
-            unreadable(place, FileErrors.words(failed));
+            unreadable(place, FileErrorMessages.words(failed));
         } catch (UnusableCertificateException damaged) {
             unreadable(place, String.valueOf(damaged.getMessage()));
         }
@@ -87,15 +87,15 @@ final class CertificateStore {
         return all;
     }
 
-    List<CertificateFacts> facts() {
+    List<CertificateMetadata> facts() {
         return all.stream().map(CertificateWithKey::facts).toList();
     }
 
     /** Returns whether the offered certificate would be accepted: it is for new names, or better than the one held. */
-    synchronized boolean wants(CertificateFacts offered, Instant now) {
+    synchronized boolean wants(CertificateMetadata offered, Instant now) {
         CertificateWithKey present = held.get(offered.names());
         return present == null
-                ? held.size() < CertificateReport.MAX_HELD
+                ? held.size() < NodeCertificateInventory.MAX_HELD
                 : CertificateRanking.at(now).compare(offered, present.facts()) > 0;
     }
 
@@ -105,7 +105,7 @@ final class CertificateStore {
             return false;
         }
         save();
-        CertificateFacts facts = certificate.facts();
+        CertificateMetadata facts = certificate.facts();
         events.emit(Event.info("certificate_taken")
                 .reason(facts.names() + ": valid until " + facts.notAfter() + ", " + facts.origin()));
         return true;
@@ -122,7 +122,7 @@ final class CertificateStore {
     }
 
     /** Drops all certificates that the predicate does not keep, and retries writes that have failed. */
-    synchronized void retain(Predicate<CertificateFacts> kept) {
+    synchronized void retain(Predicate<CertificateMetadata> kept) {
         facts().stream().filter(kept.negate()).forEach(gone -> {
             held.remove(gone.names());
             unsaved.add(gone.names());

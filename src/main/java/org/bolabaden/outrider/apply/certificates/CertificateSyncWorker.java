@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.proxyfiles.ProxyFiles;
+import org.bolabaden.outrider.apply.proxyfiles.AuxiliaryProxyFileWriter;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
-import org.bolabaden.outrider.fleet.certificates.CertificatePeers;
+import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificateSource;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /** The thread that imports, fetches and delivers certificates, for one set of settings. */
@@ -34,7 +34,7 @@ final class CertificateSyncWorker implements AutoCloseable {
     private final PeerCertificateFetcher fetches;
     private final CertificateDeployer delivery;
     private final PeriodicWorker worker;
-    private List<CertificateFacts> announced = List.of();
+    private List<CertificateMetadata> announced = List.of();
 
     /**
      * The collaborators of a {@link CertificateSyncWorker}.
@@ -44,12 +44,12 @@ final class CertificateSyncWorker implements AutoCloseable {
      * @param changed is called after the proxies were given other certificates
      */
     record Surroundings(
-            CertificatePeers peers,
-            ProxyFiles files,
+            PeerCertificateSource peers,
+            AuxiliaryProxyFileWriter files,
             Supplier<Set<String>> hosts,
             Supplier<Optional<Long>> haproxyWorker,
             Runnable changed,
-            CertificateFaultLog faults,
+            CertificateFaultTracker faults,
             EventSink events,
             InstantSource clock) {}
 
@@ -80,7 +80,7 @@ final class CertificateSyncWorker implements AutoCloseable {
 
     private Duration turn() throws InterruptedException {
         Instant now = context.clock().instant();
-        Predicate<CertificateFacts> worthKeeping = one -> CertificateChoice.isWorthKeeping(one, context.hosts(), now);
+        Predicate<CertificateMetadata> worthKeeping = one -> CertificateRetentionPolicy.isWorthKeeping(one, context.hosts(), now);
         imports.ifPresent(directory -> directory.look(now).stream()
                 .filter(one -> worthKeeping.test(one.facts()))
                 .forEach(one -> held.take(one, now)));
@@ -95,10 +95,10 @@ final class CertificateSyncWorker implements AutoCloseable {
 
     private List<CertificateFault> deliver(Instant now) {
         List<CertificateWithKey> all = held.all();
-        List<CertificateFacts> facts =
+        List<CertificateMetadata> facts =
                 all.stream().map(CertificateWithKey::facts).toList();
         List<CertificateFault> faults = delivery.deliver(all.stream()
-                .filter(one -> CertificateChoice.isServed(one.facts(), facts, now))
+                .filter(one -> CertificateRetentionPolicy.isServed(one.facts(), facts, now))
                 .toList());
         if (!facts.equals(announced)) {
             announced = facts;
@@ -111,7 +111,7 @@ final class CertificateSyncWorker implements AutoCloseable {
         worker.wake();
     }
 
-    Heartbeat heartbeat() {
+    ThreadHeartbeat heartbeat() {
         return worker.heartbeat();
     }
 

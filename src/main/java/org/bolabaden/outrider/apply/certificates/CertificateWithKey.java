@@ -6,7 +6,7 @@ import java.security.cert.X509Certificate;
 import java.util.HexFormat;
 import java.util.List;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
-import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 import org.bolabaden.outrider.support.files.Sha256;
@@ -18,12 +18,12 @@ import org.bolabaden.outrider.support.tls.PemFiles;
  */
 public final class CertificateWithKey {
 
-    private final CertificateFacts facts;
+    private final CertificateMetadata facts;
     private final List<X509Certificate> chain;
     private final String chainPem;
     private final String keyPem;
 
-    private CertificateWithKey(CertificateFacts facts, List<X509Certificate> chain, String chainPem, String keyPem) {
+    private CertificateWithKey(CertificateMetadata facts, List<X509Certificate> chain, String chainPem, String keyPem) {
         this.facts = facts;
         this.chain = List.copyOf(chain);
         this.chainPem = chainPem;
@@ -42,13 +42,13 @@ public final class CertificateWithKey {
         }
         X509Certificate leaf = chain.getFirst();
         CertificateDomains names = CertificateDomains.require(leaf);
-        CertificateChecks.requireServable(chain, key);
+        CertificateValidator.requireServable(chain, key);
         try {
             StringBuilder text = new StringBuilder();
             for (X509Certificate one : chain) {
                 text.append(PemFiles.block("CERTIFICATE", one.getEncoded()));
             }
-            CertificateFacts facts = new CertificateFacts(
+            CertificateMetadata facts = new CertificateMetadata(
                     names,
                     leaf.getNotBefore().toInstant(),
                     leaf.getNotAfter().toInstant(),
@@ -62,7 +62,7 @@ public final class CertificateWithKey {
         }
     }
 
-    public CertificateFacts facts() {
+    public CertificateMetadata facts() {
         return facts;
     }
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
-import org.bolabaden.outrider.support.files.FileErrors;
+import org.bolabaden.outrider.support.files.FileErrorMessages;
 import org.bolabaden.outrider.support.secret.RegularFileReader;
 import org.bolabaden.outrider.support.secret.SecretFile;
 import org.bolabaden.outrider.support.tls.PemFiles;
@@ -31,8 +31,8 @@ final class ImportDirectory {
     private final Path directory;
     private final CertificateOrigin origin;
     private final List<Path> caFiles;
-    private Optional<ImportFiles> seen = Optional.empty();
-    private Optional<ImportFiles> read = Optional.empty();
+    private Optional<ImportDirectoryListing> seen = Optional.empty();
+    private Optional<ImportDirectoryListing> read = Optional.empty();
     private Map<CertificateWithKey, Path> found = Map.of();
     private List<CertificateFault> faults = List.of();
     private List<CertificateFault> early = List.of();
@@ -50,8 +50,8 @@ final class ImportDirectory {
 
     /** Scans the directory and returns its certificates, except those that are not valid yet. */
     List<CertificateWithKey> look(Instant now) {
-        ImportFiles files = ImportFiles.in(directory);
-        if (seen.map(ImportFiles::expected).equals(Optional.of(files.expected())) && !read.equals(Optional.of(files))) {
+        ImportDirectoryListing files = ImportDirectoryListing.in(directory);
+        if (seen.map(ImportDirectoryListing::expected).equals(Optional.of(files.expected())) && !read.equals(Optional.of(files))) {
             read(files, now);
             read = Optional.of(files);
         }
@@ -78,14 +78,14 @@ final class ImportDirectory {
         return Stream.concat(faults.stream(), early.stream()).toList();
     }
 
-    private void read(ImportFiles files, Instant now) {
-        Map<Path, PemText> texts = new TreeMap<>();
+    private void read(ImportDirectoryListing files, Instant now) {
+        Map<Path, ParsedPem> texts = new TreeMap<>();
         Map<Path, String> refused = new TreeMap<>(files.unreadable());
         for (Path file : files.stamps().keySet()) {
             try {
                 text(file).ifPresent(pem -> texts.put(file, pem));
             } catch (IOException failed) {
-                refused.put(file, FileErrors.words(failed));
+                refused.put(file, FileErrorMessages.words(failed));
             } catch (UnusableCertificateException unusable) {
                 refused.put(file, String.valueOf(unusable.getMessage()));
             }
@@ -95,7 +95,7 @@ final class ImportDirectory {
         pairs.found().forEach(one -> found.put(one, pairs.fileOf(one)));
         refused.keySet().removeIf(this::isUnpacked);
         refused.putAll(pairs.refused());
-        IncompleteImports gaps = new IncompleteImports(directory, texts, pairs);
+        MissingCertificateFinder gaps = new MissingCertificateFinder(directory, texts, pairs);
         gaps.lonelyKeys(refused.keySet())
                 .forEach(file ->
                         refused.put(file, "no certificate in the directory belongs to its key; add the certificate"));
@@ -118,10 +118,10 @@ final class ImportDirectory {
      * both at once. A packed file that is newer may be a renewal.
      */
     private boolean isUnpacked(Path packed) {
-        return ImportFormats.isPacked(packed)
+        return CertificateFileParser.isPacked(packed)
                 && found.values().stream()
                         .filter(file ->
-                                ImportFormats.stem(file.toString()).equals(ImportFormats.stem(packed.toString())))
+                                CertificateFileParser.stem(file.toString()).equals(CertificateFileParser.stem(packed.toString())))
                         .anyMatch(file -> file.toFile().lastModified() + SAME_RUN.toMillis()
                                 >= packed.toFile().lastModified());
     }
@@ -133,15 +133,15 @@ final class ImportDirectory {
     private static boolean hasRootOf(Path caFile, X509Certificate leaf) {
         try {
             return PemFiles.chain(caFile).stream()
-                    .anyMatch(root -> CertificateChecks.isRoot(root)
+                    .anyMatch(root -> CertificateValidator.isRoot(root)
                             && root.getSubjectX500Principal().equals(leaf.getIssuerX500Principal()));
         } catch (PemFiles.UnreadableException reportedElsewhere) {
             return false;
         }
     }
 
-    private static Optional<PemText> text(Path file) throws IOException, UnusableCertificateException {
-        Optional<PemText> pem = ImportFormats.read(file, content(file));
+    private static Optional<ParsedPem> text(Path file) throws IOException, UnusableCertificateException {
+        Optional<ParsedPem> pem = CertificateFileParser.read(file, content(file));
         if (pem.isPresent() && !pem.get().keys().isEmpty()) {
             SecretFile.requireKept(file);
         }
@@ -153,7 +153,7 @@ final class ImportDirectory {
         try {
             return RegularFileReader.bytes(file, LARGEST);
         } catch (IOException unreadable) {
-            if (ImportFormats.isExpected(file) && !ImportFormats.isPacked(file)) {
+            if (CertificateFileParser.isExpected(file) && !CertificateFileParser.isPacked(file)) {
                 throw unreadable;
             }
             return new byte[0];

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
-import org.bolabaden.outrider.fleet.certificates.CertificatePeers;
+import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificateSource;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -32,21 +32,21 @@ final class PeerCertificateFetcher {
     // request.
     private static final int FAILURES_TO_REPORT = 3;
 
-    private final CertificatePeers peers;
+    private final PeerCertificateSource peers;
     private final CertificateStore held;
     private final Map<Offer, Failed> failed = new HashMap<>();
 
-    private record Offer(NodeName peer, CertificateFacts certificate) {}
+    private record Offer(NodeName peer, CertificateMetadata certificate) {}
 
     private record Failed(int times, Deadline retry, String why) {}
 
-    PeerCertificateFetcher(CertificatePeers peers, CertificateStore held) {
+    PeerCertificateFetcher(PeerCertificateSource peers, CertificateStore held) {
         this.peers = peers;
         this.held = held;
     }
 
     /** Fetches all certificates that are due. A peer that fails is not asked again in this call. */
-    void fetch(Predicate<CertificateFacts> worthKeeping, Instant now) throws InterruptedException {
+    void fetch(Predicate<CertificateMetadata> worthKeeping, Instant now) throws InterruptedException {
         List<Offer> offers = offers(worthKeeping, now);
         Set<NodeName> failing = new HashSet<>();
         for (Offer offer : offers) {
@@ -63,7 +63,7 @@ final class PeerCertificateFetcher {
     }
 
     /** Returns the peers' certificates that this node wants, the best first. */
-    private List<Offer> offers(Predicate<CertificateFacts> worthKeeping, Instant now) {
+    private List<Offer> offers(Predicate<CertificateMetadata> worthKeeping, Instant now) {
         return peers.all().stream()
                 .filter(peer -> peer.contact() == PeerCertificates.Contact.UP)
                 .flatMap(peer -> peer.report().stream()

@@ -47,12 +47,12 @@ final class PemBundleCodec {
             int end = at + 1 < comments.size() ? comments.get(at + 1).start() : text.length();
             found.add(one(
                     comments.get(at),
-                    PemText.read(text.substring(comments.get(at).end(), end))));
+                    ParsedPem.read(text.substring(comments.get(at).end(), end))));
         }
         return found;
     }
 
-    private static CertificateWithKey one(MatchResult comment, PemText pem) throws UnusableCertificateException {
+    private static CertificateWithKey one(MatchResult comment, ParsedPem pem) throws UnusableCertificateException {
         if (pem.keys().size() != 1 || !HostName.isValid(comment.group(2))) {
             throw new UnusableCertificateException("it is not a certificate with one key, as Outrider writes it");
         }

@@ -6,7 +6,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
@@ -21,7 +21,7 @@ public final class TlsHostNames {
      */
     public static Set<String> of(Registry registry) {
         return registry.services().values().stream()
-                .filter(service -> service.section() == Section.HTTP)
+                .filter(service -> service.section() == ServicesYamlSection.HTTP)
                 .flatMap(TlsHostNames::of)
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .filter(name -> name.contains(".") && CertificateDomains.isName(name))

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  * @param reason the explanation for the operator
  * @param changes the changes, which may all be made in this order before the zone is read again
  */
-public record RecordSetPlan(RecordKey key, Standing standing, String reason, List<Change> changes) {
+public record RecordSetPlan(RecordKey key, Standing standing, String reason, List<ZoneChange> changes) {
     public RecordSetPlan {
         changes = List.copyOf(changes);
     }
@@ -45,7 +45,7 @@ public record RecordSetPlan(RecordKey key, Standing standing, String reason, Lis
         return new RecordSetPlan(key, standing, reason, List.of());
     }
 
-    static RecordSetPlan changing(RecordKey key, List<? extends Change> changes) {
+    static RecordSetPlan changing(RecordKey key, List<? extends ZoneChange> changes) {
         return new RecordSetPlan(key, Standing.CHANGING, changes.getFirst().reason(), List.copyOf(changes));
     }
 

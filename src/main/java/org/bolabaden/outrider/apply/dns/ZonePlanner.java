@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.dns.Change.Purpose;
+import org.bolabaden.outrider.apply.dns.ZoneChange.Purpose;
 import org.bolabaden.outrider.apply.dns.RecordSetPlan.Standing;
 
 /**
@@ -63,7 +63,7 @@ public final class ZonePlanner {
                                 .sorted(ORDER)
                                 .toList())));
         return plans.stream()
-                .map(plan -> CrossRecordSetRules.applied(plan, wanted, all))
+                .map(plan -> RecordConflictRules.applied(plan, wanted, all))
                 .toList();
     }
 
@@ -93,7 +93,7 @@ public final class ZonePlanner {
                 wish.key(),
                 List.of(
                         own.isEmpty()
-                                ? new Change.Create(wish, Purpose.PUBLISH, "this node has no record for this name")
+                                ? new ZoneChange.Create(wish, Purpose.PUBLISH, "this node has no record for this name")
                                 : become(own.getFirst(), wish, Purpose.CORRECT, "this node's address has changed")));
     }
 
@@ -117,7 +117,7 @@ public final class ZonePlanner {
                             + wish.address().getHostAddress()
                             + " that no node has marked as its own; set dns.adopt: true to let this node manage it");
         }
-        Change adoption = become(other, wish, Purpose.ADOPT, "the record has this node's address");
+        ZoneChange adoption = become(other, wish, Purpose.ADOPT, "the record has this node's address");
         int excess = adoption.record().mark().leaving(true).text().length() - OwnerTag.LONGEST;
         return excess > 0 && !other.mark().note().isEmpty()
                 ? RecordSetPlan.settled(
@@ -137,18 +137,18 @@ public final class ZonePlanner {
             return RecordSetPlan.changing(
                     wish.key(), List.of(become(right, wish, Purpose.STAY, "this node takes traffic again")));
         }
-        List<Change> rest = besides(right, own, set);
+        List<ZoneChange> rest = besides(right, own, set);
         return rest.isEmpty()
                 ? RecordSetPlan.settled(wish.key(), Standing.PUBLISHED, "this node's record is published")
                 : RecordSetPlan.changing(wish.key(), rest);
     }
 
     /** Removes what is surplus beside this node's record that stays: its other records, and those of dead peers. */
-    private List<Change> besides(ZoneRecord staying, List<ZoneRecord> own, List<ZoneRecord> set) {
+    private List<ZoneChange> besides(ZoneRecord staying, List<ZoneRecord> own, List<ZoneRecord> set) {
         return Stream.concat(
                         own.stream()
                                 .filter(record -> !record.equals(staying))
-                                .<Change>map(extra -> new Change.Delete(
+                                .<ZoneChange>map(extra -> new ZoneChange.Delete(
                                         extra, Purpose.TIDY, "this node has another record for this" + " name")),
                         set.stream().filter(this::isDead).map(ZonePlanner::withoutPeer))
                 .toList();
@@ -158,12 +158,12 @@ public final class ZonePlanner {
      * Removes a dead peer's record in two steps. This node's own record exists and stays, so the peer's is never the
      * last.
      */
-    private static Change withoutPeer(ZoneRecord record) {
+    private static ZoneChange withoutPeer(ZoneRecord record) {
         String why =
                 "a majority of the peers has seen node " + record.mark().node().orElse("") + " dead";
         return record.mark().leaving()
-                ? new Change.Delete(record, Purpose.WITHDRAW_PEER, why)
-                : new Change.Update(record, record.marked(record.mark().leaving(true)), Purpose.ANNOUNCE_PEER, why);
+                ? new ZoneChange.Delete(record, Purpose.WITHDRAW_PEER, why)
+                : new ZoneChange.Update(record, record.marked(record.mark().leaving(true)), Purpose.ANNOUNCE_PEER, why);
     }
 
     private RecordSetPlan withdrawn(RecordKey key, DesiredRecord.Withdrawn wish, List<ZoneRecord> set) {
@@ -172,7 +172,7 @@ public final class ZonePlanner {
             return set.stream().allMatch(this::isDead) && wish.address().isPresent()
                     ? RecordSetPlan.changing(
                             key,
-                            List.of(new Change.Create(
+                            List.of(new ZoneChange.Create(
                                     records.created(key, wish.address().get()),
                                     Purpose.RESCUE,
                                     (set.isEmpty()
@@ -191,10 +191,10 @@ public final class ZonePlanner {
                 : remaining(key, wish, own, others);
     }
 
-    private Change leave(ZoneRecord record, DesiredRecord.Withdrawn wish) {
+    private ZoneChange leave(ZoneRecord record, DesiredRecord.Withdrawn wish) {
         return record.mark().leaving()
-                ? new Change.Delete(record, Purpose.WITHDRAW, wish.reason())
-                : new Change.Update(
+                ? new ZoneChange.Delete(record, Purpose.WITHDRAW, wish.reason())
+                : new ZoneChange.Update(
                         record, record.marked(record.mark().leaving(true)), Purpose.ANNOUNCE, wish.reason());
     }
 
@@ -204,7 +204,7 @@ public final class ZonePlanner {
         Optional<ZoneRecord> staying =
                 own.stream().filter(record -> !record.mark().leaving()).findFirst();
         if (staying.isPresent()) {
-            List<Change> extras = besides(staying.get(), own, others);
+            List<ZoneChange> extras = besides(staying.get(), own, others);
             return extras.isEmpty()
                     ? RecordSetPlan.settled(key, Standing.LAST, last(others) + ", and stays although " + wish.reason())
                     : RecordSetPlan.changing(key, extras);
@@ -224,7 +224,7 @@ public final class ZonePlanner {
         ZoneRecord last = own.getFirst();
         return RecordSetPlan.changing(
                 key,
-                List.of(new Change.Update(
+                List.of(new ZoneChange.Update(
                         last,
                         last.marked(last.mark().leaving(false)),
                         Purpose.STAY,
@@ -240,8 +240,8 @@ public final class ZonePlanner {
                 : "it is the last record";
     }
 
-    private Change become(ZoneRecord before, ZoneRecord wish, Purpose purpose, String reason) {
-        return new Change.Update(before, records.corrected(before, wish.address()), purpose, reason);
+    private ZoneChange become(ZoneRecord before, ZoneRecord wish, Purpose purpose, String reason) {
+        return new ZoneChange.Update(before, records.corrected(before, wish.address()), purpose, reason);
     }
 
     private boolean isOwn(ZoneRecord record) {

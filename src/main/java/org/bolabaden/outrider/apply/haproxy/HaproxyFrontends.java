@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.files.BindAddress;
 import org.bolabaden.outrider.apply.haproxy.files.ConfigLineTokenizer;
-import org.bolabaden.outrider.apply.haproxy.files.UserSections;
+import org.bolabaden.outrider.apply.haproxy.files.HandWrittenConfigSections;
 import org.bolabaden.outrider.apply.haproxy.socket.TrafficTotals;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
@@ -28,7 +28,7 @@ public final class HaproxyFrontends {
     private static final String ANY = "";
 
     private final RuntimeApplier applier;
-    private final Optional<ConfigurationFiles> files;
+    private final Optional<HaproxyConfigLocator> files;
     private Map<String, List<Bind>> binds = Map.of();
     private Optional<WorkerInfo> worker = Optional.empty();
     private long workers;
@@ -66,7 +66,7 @@ public final class HaproxyFrontends {
         this.applier = stage.applier();
         this.files = templates.stream().filter(NodeSettings.Template::isBuiltin).count() > 1
                 ? Optional.empty()
-                : Optional.of(new ConfigurationFiles(
+                : Optional.of(new HaproxyConfigLocator(
                         settings.haproxy().config(),
                         templates.stream().map(NodeSettings.Template::output).toList()));
     }
@@ -120,7 +120,7 @@ public final class HaproxyFrontends {
     /** Returns the addresses of the frontends that name each backend. */
     public static Map<String, List<Bind>> parse(String configuration) {
         Map<String, List<Bind>> all = new HashMap<>();
-        for (UserSections.Section section : UserSections.split(configuration)) {
+        for (HandWrittenConfigSections.Section section : HandWrittenConfigSections.split(configuration)) {
             if (section.word().equals("frontend") || section.word().equals("listen")) {
                 List<List<String>> lines = section.lines().stream()
                         .map(ConfigLineTokenizer::of)

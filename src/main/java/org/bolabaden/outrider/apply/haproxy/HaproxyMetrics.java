@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import org.bolabaden.outrider.apply.haproxy.sync.ApplierListener;
 import org.bolabaden.outrider.apply.haproxy.traffic.PassiveCheckSignal;
-import org.bolabaden.outrider.apply.render.Reload;
+import org.bolabaden.outrider.apply.render.ReloadStrategy;
 
 /**
  * The applier's metrics for Prometheus: {@code outrider_haproxy_up}, {@code outrider_haproxy_commands_total{result}},
@@ -80,13 +80,13 @@ public final class HaproxyMetrics implements ApplierListener {
     }
 
     /** Counts a reload as a success or failure. A reload that was skipped or cut short is not counted. */
-    public void reloaded(Reload.Outcome outcome) {
+    public void reloaded(ReloadStrategy.Outcome outcome) {
         switch (outcome) {
-            case Reload.Outcome.Live live when live.doubt().isPresent() -> notReloaded.increment();
-            case Reload.Outcome.Live live -> reloaded.increment();
-            case Reload.Outcome.Failed failed -> notReloaded.increment();
-            case Reload.Outcome.Idle idle -> {}
-            case Reload.Outcome.Cut cut -> {}
+            case ReloadStrategy.Outcome.Live live when live.doubt().isPresent() -> notReloaded.increment();
+            case ReloadStrategy.Outcome.Live live -> reloaded.increment();
+            case ReloadStrategy.Outcome.Failed failed -> notReloaded.increment();
+            case ReloadStrategy.Outcome.Idle idle -> {}
+            case ReloadStrategy.Outcome.Cut cut -> {}
         }
     }
 

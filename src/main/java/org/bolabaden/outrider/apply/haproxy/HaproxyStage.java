@@ -9,24 +9,24 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
 import org.bolabaden.outrider.apply.haproxy.sessions.OldWorkerSweep;
 import org.bolabaden.outrider.apply.haproxy.sessions.PrimarySwitchListener;
-import org.bolabaden.outrider.apply.haproxy.sessions.SessionCount;
-import org.bolabaden.outrider.apply.haproxy.sessions.SessionShutdown;
-import org.bolabaden.outrider.apply.haproxy.socket.AbandonedSocket;
+import org.bolabaden.outrider.apply.haproxy.sessions.BackendSessionCounter;
+import org.bolabaden.outrider.apply.haproxy.sessions.NonPrimarySessionCloser;
+import org.bolabaden.outrider.apply.haproxy.socket.StaleSocketDetector;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
-import org.bolabaden.outrider.apply.haproxy.socket.SocketAccess;
-import org.bolabaden.outrider.apply.haproxy.socket.SocketFault;
+import org.bolabaden.outrider.apply.haproxy.socket.SocketAccessTracker;
+import org.bolabaden.outrider.apply.haproxy.socket.SocketMisconfiguration;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.sync.ApplierListener;
-import org.bolabaden.outrider.apply.haproxy.sync.BackendDifferences;
+import org.bolabaden.outrider.apply.haproxy.sync.ConfigMismatchWarnings;
 import org.bolabaden.outrider.apply.haproxy.sync.ManagedServices;
-import org.bolabaden.outrider.apply.haproxy.sync.PreviousRunChanges;
+import org.bolabaden.outrider.apply.haproxy.sync.PreviousRunOverrides;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconciliationSnapshot;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
 import org.bolabaden.outrider.apply.haproxy.traffic.ConfiguredBalancing;
@@ -35,7 +35,7 @@ import org.bolabaden.outrider.apply.haproxy.traffic.HaproxyRequestCounter;
 import org.bolabaden.outrider.apply.haproxy.traffic.PassiveChecks;
 import org.bolabaden.outrider.apply.haproxy.traffic.TrafficListener;
 import org.bolabaden.outrider.apply.haproxy.traffic.TrafficMetrics;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -45,19 +45,19 @@ import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 import org.bolabaden.outrider.plan.EffectiveBackends;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseSource;
+import org.bolabaden.outrider.support.cause.FaultCauseProvider;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
 /** The stage that drives one running HAProxy: it applies plans, cuts sessions, and watches HAProxy's counters. */
-public final class HaproxyStage implements Stage, CauseSource {
-    private final SessionShutdown sessionShutdown;
+public final class HaproxyStage implements Stage, FaultCauseProvider {
+    private final NonPrimarySessionCloser sessionShutdown;
     private final RuntimeApplier applier;
     private final PassiveChecks passiveChecks;
-    private final SessionCount sessions;
-    private final Set<Section> unrendered;
+    private final BackendSessionCounter sessions;
+    private final Set<ServicesYamlSection> unrendered;
     private final HaproxyRequestCounter requests;
     // True if HAProxy is the only proxy for which files are rendered.
     private final boolean onlyProxy;
@@ -82,18 +82,18 @@ public final class HaproxyStage implements Stage, CauseSource {
                 .map(address -> new MasterSocket(address, RuntimeSocket.DEFAULT_DEADLINE));
         RuntimeSocket runtime = rendered || master.isEmpty()
                 ? new RuntimeSocket(socket)
-                : AbandonedSocket.noticedBy(master.get(), socket);
+                : StaleSocketDetector.noticedBy(master.get(), socket);
         Optional<OldWorkerSweep> sweep = master.filter(
                         _ -> ours.stream().anyMatch(NodeSettings.Template::isBuiltinOrCopy))
                 .map(reachable -> new OldWorkerSweep(runtime, reachable, events));
-        sessionShutdown = new SessionShutdown(
+        sessionShutdown = new NonPrimarySessionCloser(
                 runtime, master, sweep, events, listeners.switches(), Clock.systemUTC(), Ticker.SYSTEM);
         applier = new RuntimeApplier(
                 runtime,
-                new ConfigurationFiles(
+                new HaproxyConfigLocator(
                         settings.haproxy().config(),
                         ours.stream().map(NodeSettings.Template::output).toList()),
-                PreviousRunChanges.in(settings.stateDir(), upgraded, events),
+                PreviousRunOverrides.in(settings.stateDir(), upgraded, events),
                 events,
                 listeners.applier(),
                 listeners.meeting(),
@@ -104,14 +104,14 @@ public final class HaproxyStage implements Stage, CauseSource {
         }
         unrendered = ManagedServices.unrendered(settings.templates());
         passiveChecks = new PassiveChecks(runtime, applier, listeners.traffic(), events);
-        sessions = new SessionCount(runtime, master, applier);
+        sessions = new BackendSessionCounter(runtime, master, applier);
         requests = new HaproxyRequestCounter(runtime, applier);
     }
 
     /**
      * Creates the stage, or returns empty if no HAProxy socket is configured. {@link #start()} begins the work.
      *
-     * @param upgraded what {@code UpgradeDetector.ranHere} returned
+     * @param upgraded what {@code OutriderUpgradeDetector.ranHere} returned
      */
     public static Optional<HaproxyStage> of(
             NodeSettings settings, boolean upgraded, EventSink events, Listeners listeners) {
@@ -168,7 +168,7 @@ public final class HaproxyStage implements Stage, CauseSource {
 
     /** Returns why HAProxy counts as dead; empty if it answers, or if a mistake of its socket hides its state. */
     public Optional<String> death() {
-        Optional<SocketFault> fault = applier.socketFault();
+        Optional<SocketMisconfiguration> fault = applier.socketFault();
         if (!isSilent() || fault.filter(this::isMistake).isPresent()) {
             return Optional.empty();
         }
@@ -177,14 +177,14 @@ public final class HaproxyStage implements Stage, CauseSource {
     }
 
     /** A file that Outrider renders has the socket's line, so the socket is missing because no HAProxy runs that file. */
-    private boolean isMistake(SocketFault fault) {
-        return !rendered || fault.type() != SocketFault.Type.MISSING;
+    private boolean isMistake(SocketMisconfiguration fault) {
+        return !rendered || fault.type() != SocketMisconfiguration.Type.MISSING;
     }
 
     @Override
     public List<Cause> causes(Instant now) {
         Optional<Cause> ofSocket =
-                applier.socketFault().filter(this::isMistake).map(fault -> SocketAccess.cause(fault, now));
+                applier.socketFault().filter(this::isMistake).map(fault -> SocketAccessTracker.cause(fault, now));
         // A socket that refuses changes causes differences whose own remedies would not help.
         return ofSocket.map(List::of).orElseGet(() -> differences(now).toList());
     }
@@ -223,7 +223,7 @@ public final class HaproxyStage implements Stage, CauseSource {
      *
      * @throws IOException if HAProxy does not answer
      */
-    public Map<BackendId, SessionCount.Busy> busy(Set<BackendId> backends) throws IOException {
+    public Map<BackendId, BackendSessionCounter.Busy> busy(Set<BackendId> backends) throws IOException {
         return sessions.read(backends);
     }
 
@@ -243,7 +243,7 @@ public final class HaproxyStage implements Stage, CauseSource {
                 Stream.concat(
                         applier.withheld().map(changes -> changes.note(now)).stream(),
                         steering().causes(now)),
-                applier.comparison().stream().flatMap(compared -> BackendDifferences.of(compared, now)));
+                applier.comparison().stream().flatMap(compared -> ConfigMismatchWarnings.of(compared, now)));
     }
 
     /** Returns the source of HAProxy's traffic metrics for the plan's services. */

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.render.check.Candidate;
-import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DirectoryListing;
-import org.bolabaden.outrider.support.files.FileErrors;
-import org.bolabaden.outrider.support.files.Quoting;
+import org.bolabaden.outrider.support.files.FileErrorMessages;
+import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
 
 /**
  * The certificate directory that HAProxy's bind line names. It gives a reloaded or restarted HAProxy the same
@@ -30,15 +30,15 @@ public final class HaproxyCertificateDirectory {
     private HaproxyCertificateDirectory() {}
 
     /** Returns a check that creates the directory before HAProxy validates a file that names it. */
-    public static OutputCheck check() {
+    public static RenderedConfigCheck check() {
         return candidates ->
                 candidates.stream().flatMap(one -> prepare(one).stream()).toList();
     }
 
-    private static Optional<String> prepare(Candidate candidate) {
+    private static Optional<String> prepare(CandidateConfigFile candidate) {
         Path output = candidate.template().output().toAbsolutePath().normalize();
         Path directory = output.resolveSibling(CertificatePaths.HAPROXY_DIRECTORY);
-        String named = " crt " + Quoting.haproxy(directory.toString()) + " ";
+        String named = " crt " + ProxyConfigQuoting.haproxy(directory.toString()) + " ";
         if (!candidate.text().contains(named)) {
             return Optional.empty();
         }
@@ -53,17 +53,17 @@ public final class HaproxyCertificateDirectory {
                 make(standIn);
                 Files.writeString(
                         candidate.file(),
-                        candidate.text().replace(named, " crt " + Quoting.haproxy(standIn.toString()) + " "));
+                        candidate.text().replace(named, " crt " + ProxyConfigQuoting.haproxy(standIn.toString()) + " "));
             }
             return Optional.empty();
         } catch (IOException failed) {
             return Optional.of(directory + ": cannot be created, and 'certificates:' in watcher.yaml needs it: "
-                    + FileErrors.words(failed));
+                    + FileErrorMessages.words(failed));
         }
     }
 
-    private static synchronized KeyPermissions make(Path directory) throws IOException {
-        KeyPermissions readers = KeyPermissions.of(Objects.requireNonNull(directory.getParent()));
+    private static synchronized PrivateKeyFilePermissions make(Path directory) throws IOException {
+        PrivateKeyFilePermissions readers = PrivateKeyFilePermissions.of(Objects.requireNonNull(directory.getParent()));
         readers.makeDirectory(directory);
         Path placeholder = directory.resolve(PLACEHOLDER);
         readers.write(
@@ -72,7 +72,7 @@ public final class HaproxyCertificateDirectory {
     }
 
     static void write(Path directory, List<ProxyCertificate> certificates) throws IOException {
-        KeyPermissions readers = make(directory);
+        PrivateKeyFilePermissions readers = make(directory);
         Set<Path> wanted = new HashSet<>();
         for (ProxyCertificate certificate : certificates) {
             Path file = directory.resolve(certificate.fileName());

@@ -12,12 +12,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
-import org.bolabaden.outrider.fleet.traefik.RouterFile;
+import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouterFile;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.StagingDirectory;
 
 /**
- * Writes one {@link RouterFile}. One file that Traefik cannot read makes it drop its whole directory, so each is checked like the
+ * Writes one {@link AuxiliaryRouterFile}. One file that Traefik cannot read makes it drop its whole directory, so each is checked like the
  * rendered file, and gets that file's permissions.
  */
 final class RouterFileWriter {
@@ -29,7 +29,7 @@ final class RouterFileWriter {
      *
      * @throws IOException if it cannot be written, or Traefik would refuse the text; the file is then as it was
      */
-    static void keep(Path rendered, RouterFile kind, String text) throws IOException {
+    static void keep(Path rendered, AuxiliaryRouterFile kind, String text) throws IOException {
         Path file = kind.beside(rendered);
         byte[] content = text.getBytes(StandardCharsets.UTF_8);
         if (Files.isReadable(file) && Arrays.equals(Files.readAllBytes(file), content)) {
@@ -59,7 +59,7 @@ final class RouterFileWriter {
         Files.setPosixFilePermissions(file, mode);
     }
 
-    static void remove(Path rendered, RouterFile kind) throws IOException {
+    static void remove(Path rendered, AuxiliaryRouterFile kind) throws IOException {
         Path file = kind.beside(rendered);
         if (Files.exists(file)) {
             Files.deleteIfExists(file);

@@ -34,7 +34,7 @@ final class TraefikCertificateFile {
             Files.deleteIfExists(file);
             return;
         }
-        KeyPermissions readers = KeyPermissions.beside(rendered);
+        PrivateKeyFilePermissions readers = PrivateKeyFilePermissions.beside(rendered);
         Optional<Integer> stranger = readers.group().isPresent() ? Optional.empty() : otherUser(file, port);
         if (stranger.isPresent()) {
             Files.deleteIfExists(file);
@@ -43,7 +43,7 @@ final class TraefikCertificateFile {
         }
         String text = text(certificates);
         // The findings are not passed on, since they could quote a key.
-        if (!KeyPermissions.has(file, text)
+        if (!PrivateKeyFilePermissions.has(file, text)
                 && !DynamicConfigurationCheck.problemsOfOwn(file, text).isEmpty()) {
             throw new IOException("Traefik would refuse the file");
         }

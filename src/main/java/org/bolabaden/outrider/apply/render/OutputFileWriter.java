@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.render.store.HistoryEntry;
-import org.bolabaden.outrider.apply.render.store.OutputRecord;
+import org.bolabaden.outrider.apply.render.store.RenderedFileState;
 import org.bolabaden.outrider.apply.render.store.OutputStore;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -33,15 +33,15 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
     }
 
     /** Replaces the output. If that fails, the old file is untouched. */
-    WrittenOutput commit(OutputAction.Due due, AtomicFile.Pending pending) throws IOException {
+    WrittenOutput commit(FileOverwriteDecision.Due due, AtomicFile.Pending pending) throws IOException {
         Path output = due.rendered().output();
         // The checks take a while, and an edit that an operator saved meanwhile must not be overwritten.
         if (!FileContent.areSame(FileContent.read(output), due.disk())) {
             throw new FileSystemException(
                     output.toString(), null, "it was changed by another program while the new text was checked");
         }
-        OutputRecord record = kept(due);
-        OutputRecord before = due.disk().map(record::seen).orElse(record);
+        RenderedFileState record = kept(due);
+        RenderedFileState before = due.disk().map(record::seen).orElse(record);
         store.save(output, before.aboutToWrite(due.rendered()));
         try {
             pending.commit();
@@ -49,11 +49,11 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
             store.save(output, before);
             throw failed;
         }
-        OutputRecord after = before.wrote(due.rendered(), clock.instant());
+        RenderedFileState after = before.wrote(due.rendered(), clock.instant());
         return new WrittenOutput(due.rendered(), before, after, due.disk(), true);
     }
 
-    private OutputRecord kept(OutputAction.Due due) {
+    private RenderedFileState kept(FileOverwriteDecision.Due due) {
         Path output = due.rendered().output();
         Optional<FileContent> foreign =
                 switch (due.origin()) {
@@ -63,11 +63,11 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
         if (foreign.isEmpty()) {
             return due.record();
         }
-        OutputRecord record = store.keep(due.record(), output, foreign.get());
+        RenderedFileState record = store.keep(due.record(), output, foreign.get());
         String where = store.copy(output, record, foreign.get())
                 .map(copy -> "kept as " + copy)
                 .orElse("not kept, because state_dir cannot be written");
-        if (due.origin() == OutputAction.Origin.PREDECESSOR) {
+        if (due.origin() == FileOverwriteDecision.Origin.PREDECESSOR) {
             reports.once(
                     output,
                     Event.info("output_adopted")
@@ -83,9 +83,9 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
     }
 
     /** Leaves a foreign edit of the output alone, but saves a copy in the history. */
-    void hold(OutputAction.Held held) {
+    void hold(FileOverwriteDecision.Held held) {
         Path output = held.rendered().output();
-        OutputRecord kept = store.keep(held.record(), output, held.disk()).live(Optional.empty());
+        RenderedFileState kept = store.keep(held.record(), output, held.disk()).live(Optional.empty());
         if (!kept.equals(held.record())) {
             store.save(output, kept);
         }
@@ -98,7 +98,7 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
     void undo(WrittenOutput written) throws IOException {
         Template template = written.rendered().template();
         Path output = template.output();
-        OutputRecord record = written.now() ? written.before() : written.after();
+        RenderedFileState record = written.now() ? written.before() : written.after();
         boolean unproven =
                 !written.now() || written.replaced().map(record::unproven).orElse(false);
         Optional<OutputStore.Kept> proven = unproven ? proven(output, record) : Optional.empty();
@@ -115,7 +115,7 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
         }
     }
 
-    private Optional<OutputStore.Kept> proven(Path output, OutputRecord record) {
+    private Optional<OutputStore.Kept> proven(Path output, RenderedFileState record) {
         return record.live()
                 .flatMap(mark -> store.newest(
                         output,
@@ -134,7 +134,7 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
         if (Files.exists(output)) {
             return Optional.empty();
         }
-        OutputRecord record = store.record(output);
+        RenderedFileState record = store.record(output);
         Optional<OutputStore.Kept> good = store.newest(output, record, HistoryEntry::ours);
         if (good.isPresent()) {
             replace(template, good.get().content());

@@ -50,7 +50,7 @@ record OutputResult(
         return of(template, OutputStatus.State.PENDING, reason, result, Event.warn("output_not_run"));
     }
 
-    static OutputResult held(OutputAction.Held held) {
+    static OutputResult held(FileOverwriteDecision.Held held) {
         Template template = held.rendered().template();
         return held.lost().isEmpty()
                 ? held(

@@ -24,11 +24,11 @@ import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseSource;
+import org.bolabaden.outrider.support.cause.FaultCauseProvider;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
-import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * and reloads. Level-triggered: only the latest plan counts, and files are compared every few seconds even when nothing
  * changed. {@link RenderSchedule} decides when.
  */
-public final class OutputStage implements Stage, CauseSource {
+public final class OutputStage implements Stage, FaultCauseProvider {
     // After this long, an update of the files counts as stuck. Each of the user's commands may take half a minute, and
     // so may confirming a reload.
     private static final Duration LONGEST_ROUND = Duration.ofMinutes(5);
@@ -194,7 +194,7 @@ public final class OutputStage implements Stage, CauseSource {
     }
 
     @Override
-    public Stream<Heartbeat> heartbeats() {
+    public Stream<ThreadHeartbeat> heartbeats() {
         return Stream.of(worker.heartbeat());
     }
 

@@ -14,19 +14,19 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.apply.render.check.ValidateCommand;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.apply.render.store.OutputRecord;
+import org.bolabaden.outrider.apply.render.store.RenderedFileState;
 import org.bolabaden.outrider.apply.render.store.OutputStore;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseSource;
+import org.bolabaden.outrider.support.cause.FaultCauseProvider;
 import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -50,16 +50,16 @@ public final class OutputUpdater implements AutoCloseable {
     private final InstantSource clock;
     private final OutputBackoff retries = new OutputBackoff();
     private final OutputEvents reports;
-    private final CandidateChecks checking;
-    private final List<CauseSource> causeSources;
+    private final RenderedConfigValidator checking;
+    private final List<FaultCauseProvider> causeSources;
     private volatile List<Template> current = List.of();
     private final PreservedConfigMerger completing;
-    private final DryRun previewing;
+    private final RenderDryRun previewing;
     private final ProcessRunner commands;
-    private final ValidateCommands validations;
+    private final ParallelValidateCommandRunner validations;
     private final OutputFileWriter writing;
-    private final OutputCommit committing;
-    private final ProxyReload reloading;
+    private final RenderedFileCommitter committing;
+    private final ProxyReloadCoordinator reloading;
     private final RenderCache renderings;
     private final WorldReadableOutputs exposed;
     private final ReloadOnlyUpdatePolicy steering;
@@ -88,8 +88,8 @@ public final class OutputUpdater implements AutoCloseable {
     public OutputUpdater(
             Renderer renderer,
             OutputStore store,
-            Map<ProxyKind, OutputCheck> checks,
-            Map<ProxyKind, Reload> reloads,
+            Map<ProxyKind, RenderedConfigCheck> checks,
+            Map<ProxyKind, ReloadStrategy> reloads,
             ProcessRunner commands,
             Runnable lateVerdict,
             EventSink events,
@@ -115,8 +115,8 @@ public final class OutputUpdater implements AutoCloseable {
     OutputUpdater(
             Renderer renderer,
             OutputStore store,
-            Map<ProxyKind, OutputCheck> checks,
-            Map<ProxyKind, Reload> reloads,
+            Map<ProxyKind, RenderedConfigCheck> checks,
+            Map<ProxyKind, ReloadStrategy> reloads,
             ProcessRunner commands,
             Runnable lateVerdict,
             EventSink events,
@@ -131,19 +131,19 @@ public final class OutputUpdater implements AutoCloseable {
         this.reports = new OutputEvents(events, metrics);
         this.exposed = new WorldReadableOutputs(events);
         this.commands = commands;
-        this.checking = new CandidateChecks(checks);
+        this.checking = new RenderedConfigValidator(checks);
         this.causeSources = checks.values().stream()
-                .flatMap(check -> check instanceof CauseSource source ? Stream.of(source) : Stream.empty())
+                .flatMap(check -> check instanceof FaultCauseProvider source ? Stream.of(source) : Stream.empty())
                 .toList();
         ValidateCommand validation = new ValidateCommand(commands, limit);
         this.completing = new PreservedConfigMerger(store, checking);
-        this.previewing = new DryRun(renderer, store, completing, checking, validation);
-        this.validations = new ValidateCommands(validation, lateVerdict);
+        this.previewing = new RenderDryRun(renderer, store, completing, checking, validation);
+        this.validations = new ParallelValidateCommandRunner(validation, lateVerdict);
         this.writing = new OutputFileWriter(store, reports, clock);
         this.committing =
-                new OutputCommit(checking, validations, writing, store, reports, retries, clock, commands::stopped);
+                new RenderedFileCommitter(checking, validations, writing, store, reports, retries, clock, commands::stopped);
         this.reloading =
-                new ProxyReload(reloads, new CommandReload(commands, limit), writing, store, reports, retries, clock);
+                new ProxyReloadCoordinator(reloads, new ReloadCommandRunner(commands, limit), writing, store, reports, retries, clock);
     }
 
     /**
@@ -166,8 +166,8 @@ public final class OutputUpdater implements AutoCloseable {
         renderings.retain(templates);
         steering.begin(templates);
         boolean byReload = reloading.carriesStates(templates);
-        for (List<Template> batch : OutputCommit.batches(templates)) {
-            List<OutputAction.Due> due = new ArrayList<>();
+        for (List<Template> batch : RenderedFileCommitter.batches(templates)) {
+            List<FileOverwriteDecision.Due> due = new ArrayList<>();
             for (Template template : batch) {
                 current = List.of(template);
                 if (!validations.pending(template)) {
@@ -195,11 +195,11 @@ public final class OutputUpdater implements AutoCloseable {
         return reports.statuses(templates);
     }
 
-    private void take(OutputAction action, List<WrittenOutput> standing, List<OutputAction.Due> due) {
+    private void take(FileOverwriteDecision action, List<WrittenOutput> standing, List<FileOverwriteDecision.Due> due) {
         switch (action) {
-            case OutputAction.Settled settled -> standing.add(settled(settled));
-            case OutputAction.Due next -> due.add(next);
-            case OutputAction.Held held -> hold(held);
+            case FileOverwriteDecision.Settled settled -> standing.add(settled(settled));
+            case FileOverwriteDecision.Due next -> due.add(next);
+            case FileOverwriteDecision.Held held -> hold(held);
         }
     }
 
@@ -225,7 +225,7 @@ public final class OutputUpdater implements AutoCloseable {
     }
 
     /** Returns the texts that an update of the rendered files would write, with their problems. It changes nothing. */
-    public List<Preview> preview(List<Template> templates, Function<Template, TemplateModel> models) {
+    public List<RenderPreview> preview(List<Template> templates, Function<Template, TemplateModel> models) {
         return previewing.preview(templates, models);
     }
 
@@ -233,25 +233,25 @@ public final class OutputUpdater implements AutoCloseable {
      * Renders a template and decides what to do with its output. It is empty if the rendering has failed, or the same
      * attempt failed a moment ago.
      */
-    private Optional<OutputAction> decide(Template template, TemplateModel model, Mode mode, boolean byReload) {
+    private Optional<FileOverwriteDecision> decide(Template template, TemplateModel model, Mode mode, boolean byReload) {
         Path output = template.output();
         if (mode != Mode.FORCE && runsAway(template, model)) {
             return Optional.empty();
         }
         try {
             Optional<FileContent> file = renderings.onDisk(template);
-            OutputRecord known = store.record(output);
-            OutputRecord record = completing.withUsersEdit(template, known, file);
+            RenderedFileState known = store.record(output);
+            RenderedFileState record = completing.withUsersEdit(template, known, file);
             TemplateModel whole = completing.complete(template, model, file, mode == Mode.FORCE);
             RenderedOutput text = renderings.of(template, whole, record, file);
             RenderedOutput rendered = byReload ? text.withoutSocket() : text;
-            OutputAction action =
-                    OutputAction.of(rendered, record, file, mode == Mode.FORCE, disk -> checking.lost(rendered, disk));
-            if (!record.equals(known) && action instanceof OutputAction.Settled) {
+            FileOverwriteDecision action =
+                    FileOverwriteDecision.of(rendered, record, file, mode == Mode.FORCE, disk -> checking.lost(rendered, disk));
+            if (!record.equals(known) && action instanceof FileOverwriteDecision.Settled) {
                 // The user has edited their part of the file. Treat it as changed, so that the edit is validated.
-                action = new OutputAction.Due(rendered, record, file, OutputAction.Origin.US);
+                action = new FileOverwriteDecision.Due(rendered, record, file, FileOverwriteDecision.Origin.US);
             }
-            boolean tooSoon = action instanceof OutputAction.Due && mode != Mode.FORCE && waits(rendered);
+            boolean tooSoon = action instanceof FileOverwriteDecision.Due && mode != Mode.FORCE && waits(rendered);
             if (tooSoon) {
                 return Optional.empty();
             }
@@ -282,17 +282,17 @@ public final class OutputUpdater implements AutoCloseable {
     }
 
     private boolean waits(RenderedOutput rendered) {
-        return retries.waits(rendered.output(), OutputCommit.hanging(rendered.template()), clock.instant())
-                || retries.waits(rendered.output(), OutputCommit.attempt(rendered), clock.instant())
-                || retries.waits(rendered.output(), ProxyReload.attempt(rendered), clock.instant());
+        return retries.waits(rendered.output(), RenderedFileCommitter.hanging(rendered.template()), clock.instant())
+                || retries.waits(rendered.output(), RenderedFileCommitter.attempt(rendered), clock.instant())
+                || retries.waits(rendered.output(), ProxyReloadCoordinator.attempt(rendered), clock.instant());
     }
 
-    private WrittenOutput settled(OutputAction.Settled settled) {
-        OutputRecord before = settled.record();
+    private WrittenOutput settled(FileOverwriteDecision.Settled settled) {
+        RenderedFileState before = settled.record();
         RenderedOutput rendered = settled.rendered();
         boolean remembered = before.written().equals(Optional.of(rendered.fingerprint()))
                 && before.writing().isEmpty();
-        OutputRecord after = remembered ? before : before.wrote(rendered, clock.instant());
+        RenderedFileState after = remembered ? before : before.wrote(rendered, clock.instant());
         // If Outrider has no saved state for the file and it already has the right text, assume that the proxy has
         // loaded it.
         return new WrittenOutput(
@@ -303,7 +303,7 @@ public final class OutputUpdater implements AutoCloseable {
                 false);
     }
 
-    private void hold(OutputAction.Held held) {
+    private void hold(FileOverwriteDecision.Held held) {
         writing.hold(held);
         finish(OutputResult.held(held));
     }

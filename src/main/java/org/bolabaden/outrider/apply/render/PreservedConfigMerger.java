@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.store.HistoryEntry;
-import org.bolabaden.outrider.apply.render.store.OutputRecord;
+import org.bolabaden.outrider.apply.render.store.RenderedFileState;
 import org.bolabaden.outrider.apply.render.store.OutputStore;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.FileContent;
@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.files.FileContent;
  * Adds to a template's model the parts of the previous file that are kept, such as the user's own HAProxy sections. It
  * also recognises edits that touch only those parts.
  */
-record PreservedConfigMerger(OutputStore store, CandidateChecks checking) {
+record PreservedConfigMerger(OutputStore store, RenderedConfigValidator checking) {
     TemplateModel complete(Template template, TemplateModel model, Optional<FileContent> disk, boolean force) {
         return checking.complete(
                 template,
@@ -30,7 +30,7 @@ record PreservedConfigMerger(OutputStore store, CandidateChecks checking) {
      * Accepts an edit that touches only the user's part of a rendered file. By the returned record, the edited file
      * still counts as written by Outrider.
      */
-    OutputRecord withUsersEdit(Template template, OutputRecord record, Optional<FileContent> disk) {
+    RenderedFileState withUsersEdit(Template template, RenderedFileState record, Optional<FileContent> disk) {
         if (disk.isEmpty() || !record.known() || record.wrote(disk.get())) {
             return record;
         }

@@ -36,24 +36,24 @@ final class ReloadOnlyUpdatePolicy {
     }
 
     /** Returns what to do in place of that action; empty if it has to wait. */
-    Optional<OutputAction> adapt(OutputAction action, TemplateModel model, boolean hurried) {
+    Optional<FileOverwriteDecision> adapt(FileOverwriteDecision action, TemplateModel model, boolean hurried) {
         return switch (action) {
-            case OutputAction.Due next -> waits(next, model, hurried) ? Optional.empty() : Optional.of(next);
-            case OutputAction.Settled settled
+            case FileOverwriteDecision.Due next -> waits(next, model, hurried) ? Optional.empty() : Optional.of(next);
+            case FileOverwriteDecision.Settled settled
             when reloadsAgain(settled.rendered().output(), model) ->
-                Optional.of(new OutputAction.Settled(
+                Optional.of(new FileOverwriteDecision.Settled(
                         settled.rendered(), settled.record().live(Optional.empty())));
-            case OutputAction.Settled _, OutputAction.Held _ -> Optional.of(action);
+            case FileOverwriteDecision.Settled _, FileOverwriteDecision.Held _ -> Optional.of(action);
         };
     }
 
-    private boolean waits(OutputAction.Due next, TemplateModel model, boolean hurried) {
+    private boolean waits(FileOverwriteDecision.Due next, TemplateModel model, boolean hurried) {
         RenderedOutput rendered = next.rendered();
         ReloadRateLimit.Inputs inputs = ReloadRateLimit.Inputs.of(rendered.structure(), model);
         due.put(rendered.output(), inputs);
         certificates.computeIfAbsent(rendered.output(), _ -> certificates(model.haproxy()));
         boolean waits = !hurried
-                && next.origin() == OutputAction.Origin.US
+                && next.origin() == FileOverwriteDecision.Origin.US
                 && pace.waits(rendered.output(), inputs, clock.instant());
         unfinished |= waits;
         return waits;

@@ -11,12 +11,12 @@ import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.apply.render.model.ServiceModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.apply.render.store.OutputRecord;
+import org.bolabaden.outrider.apply.render.store.RenderedFileState;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.files.FileContent;
-import org.bolabaden.outrider.support.observe.MemoizedResults;
+import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 
 /**
  * Renders the outputs, and renders no more of a built-in template than has changed. An unchanged model, as at most of
@@ -35,7 +35,7 @@ final class RenderCache {
     private record Texts(
             ServiceFragmentCache whole,
             ServiceFragmentCache structure,
-            MemoizedResults<String, ServiceModel> structures) {}
+            KeyedMemoizer<String, ServiceModel> structures) {}
 
     RenderCache(Renderer renderer) {
         this.renderer = renderer;
@@ -54,7 +54,7 @@ final class RenderCache {
      * Renders an output, unless its model and file are unchanged. A user's template is rendered each time, since it or
      * its includes may have been edited.
      */
-    RenderedOutput of(Template template, TemplateModel model, OutputRecord record, Optional<FileContent> file)
+    RenderedOutput of(Template template, TemplateModel model, RenderedFileState record, Optional<FileContent> file)
             throws TemplateException {
         Last before = last.get(template);
         if (before != null
@@ -70,11 +70,11 @@ final class RenderCache {
         return rendered;
     }
 
-    private RenderedOutput render(Template template, TemplateModel model, OutputRecord record)
+    private RenderedOutput render(Template template, TemplateModel model, RenderedFileState record)
             throws TemplateException {
         Texts kept = texts.computeIfAbsent(
                 template,
-                first -> new Texts(new ServiceFragmentCache(), new ServiceFragmentCache(), new MemoizedResults<>()));
+                first -> new Texts(new ServiceFragmentCache(), new ServiceFragmentCache(), new KeyedMemoizer<>()));
         String text = renderer.render(template.input(), model, kept.whole());
         String fingerprint = FileContent.of(text).fingerprint();
         boolean asBefore = record.written().equals(Optional.of(fingerprint));

@@ -28,7 +28,7 @@ final class WorldReadableOutputs {
             }
             return;
         }
-        OutputSecrets.exposure(output, model, written::text).ifPresent(warning -> {
+        ExposedSecretsDetector.exposure(output, model, written::text).ifPresent(warning -> {
             reported.begins(output);
             events.emit(Event.warn("secret_exposed").reason(warning));
         });

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.apply.render;
 
 import java.util.Optional;
-import org.bolabaden.outrider.apply.render.store.OutputRecord;
+import org.bolabaden.outrider.apply.render.store.RenderedFileState;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.apply.render.text.Diffs;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.files.FileContent;
  * @param now true if this rendering wrote the file
  */
 record WrittenOutput(
-        RenderedOutput rendered, OutputRecord before, OutputRecord after, Optional<FileContent> replaced, boolean now) {
+        RenderedOutput rendered, RenderedFileState before, RenderedFileState after, Optional<FileContent> replaced, boolean now) {
     Template template() {
         return rendered.template();
     }

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.fleet.traefik.HttpsEntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
-import org.bolabaden.outrider.fleet.traefik.model.TlsEntryPoints;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
+import org.bolabaden.outrider.fleet.traefik.model.TlsSafeEntryPoints;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
@@ -82,7 +82,7 @@ record EntryPointDefaults(
      */
     private static List<String> secure(TraefikConfig config, NodeSettings.Traefik settings) {
         List<String> known = Stream.concat(
-                        settings.httpsEntryPoint().stream(), TlsEntryPoints.servingHttps(config).stream())
+                        settings.httpsEntryPoint().stream(), TlsSafeEntryPoints.servingHttps(config).stream())
                 .distinct()
                 .toList();
         boolean plainTcp = config.tcp().routers().values().stream()
@@ -90,7 +90,7 @@ record EntryPointDefaults(
         if (config.entryPoints().isEmpty() && settings.httpsEntryPoint().isEmpty() && !plainTcp) {
             return List.of();
         }
-        return known.isEmpty() && plainTcp ? List.of(TlsEntryPoints.USUAL) : known;
+        return known.isEmpty() && plainTcp ? List.of(TlsSafeEntryPoints.USUAL) : known;
     }
 
     /** Returns a copy with the TLS settings that the entry points had when Traefik last answered. */
@@ -112,6 +112,6 @@ record EntryPointDefaults(
      */
     boolean mayDemandCertificate(String name) {
         return !name.equals(TlsOptions.DEFAULT)
-                && !harmless.contains(ConfigElement.qualified(name, FileAdapter.PROVIDER));
+                && !harmless.contains(ConfigElement.qualified(name, FileConfigParser.PROVIDER));
     }
 }

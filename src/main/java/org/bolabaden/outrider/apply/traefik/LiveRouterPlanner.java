@@ -14,22 +14,22 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.model.LocalTraefikModel;
-import org.bolabaden.outrider.apply.render.model.TraefikRouters;
+import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
 import org.bolabaden.outrider.apply.traefik.RouterPlanner.Decision;
 import org.bolabaden.outrider.apply.traefik.RouterPlanner.Note;
 import org.bolabaden.outrider.apply.traefik.check.TraefikDialect;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.ApiHealth;
-import org.bolabaden.outrider.fleet.traefik.ProviderFiles;
+import org.bolabaden.outrider.fleet.traefik.DynamicConfigFileReader;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.files.StateWriter;
+import org.bolabaden.outrider.support.files.MonitoredStateWriter;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
@@ -53,17 +53,17 @@ public final class LiveRouterPlanner implements LocalTraefikModel {
     private final EventSink events;
     private final ApiHealth health;
     private final boolean keepsMemory;
-    private final StateWriter disk;
+    private final MonitoredStateWriter disk;
 
     private final CountDownLatch read = new CountDownLatch(1);
     private final CountDownLatch settled = new CountDownLatch(1);
-    private volatile ForeignConfiguration around = ForeignConfiguration.UNKNOWN;
+    private volatile UserTraefikConfiguration around = UserTraefikConfiguration.UNKNOWN;
     private volatile @Nullable Planned planned;
     private volatile Optional<Deadline> firstAsked = Optional.empty();
     // Only the poller's thread uses this field.
     private Optional<Taken> taken = Optional.empty();
     // Only the thread that renders uses this field.
-    private final Map<NodeSettings.Template, CatchAllCauses> catchAlls = new HashMap<>();
+    private final Map<NodeSettings.Template, CatchAllShadowingExplainer> catchAlls = new HashMap<>();
 
     // The next two fields are guarded by this object's lock.
     private SavedTraefikState memory;
@@ -72,7 +72,7 @@ public final class LiveRouterPlanner implements LocalTraefikModel {
 
     private record Taken(TraefikSnapshot snapshot, NodeSettings.Traefik settings) {}
 
-    private record PlannerInput(NodeSettings settings, String registry, ForeignConfiguration around) {}
+    private record PlannerInput(NodeSettings settings, String registry, UserTraefikConfiguration around) {}
 
     private record Planned(PlannerInput input, Decision decision) {}
 
@@ -87,7 +87,7 @@ public final class LiveRouterPlanner implements LocalTraefikModel {
         this.changed = changed;
         this.events = events;
         this.keepsMemory = keepsMemory;
-        this.disk = new StateWriter(
+        this.disk = new MonitoredStateWriter(
                 events, "after a restart, the Traefik routers that protect a service would not be known");
         this.memory = SavedTraefikState.read(settings.get().stateDir());
     }
@@ -116,11 +116,11 @@ public final class LiveRouterPlanner implements LocalTraefikModel {
 
     /** Takes a reading of Traefik, as {@link TraefikPoller.Planning} does. Only the poller's thread may call it. */
     public void take(TraefikSnapshot snapshot, boolean pending) {
-        ForeignConfiguration before = around;
+        UserTraefikConfiguration before = around;
         Taken now = new Taken(snapshot, settings.get().traefik());
         if (!taken.equals(Optional.of(now))) {
             taken = Optional.of(now);
-            around = ForeignConfiguration.of(snapshot, now.settings());
+            around = UserTraefikConfiguration.of(snapshot, now.settings());
         }
         read.countDown();
         if (!pending) {
@@ -143,7 +143,7 @@ public final class LiveRouterPlanner implements LocalTraefikModel {
 
     /** Returns the release and rule syntax with which Traefik reads files. */
     public TraefikDialect dialect() {
-        ForeignConfiguration now = around;
+        UserTraefikConfiguration now = around;
         return new TraefikDialect(
                 settings.get()
                         .traefik()
@@ -160,9 +160,9 @@ public final class LiveRouterPlanner implements LocalTraefikModel {
 
     /** Plans the routers. At the start it waits for the first snapshot of Traefik. */
     @Override
-    public TraefikRouters routers(NodeSettings configured, String registry, Collection<Service> services) {
+    public TraefikRouterPlan routers(NodeSettings configured, String registry, Collection<Service> services) {
         if (configured.templates().stream().noneMatch(LiveRouterPlanner::isOurs)) {
-            return TraefikRouters.ALONE;
+            return TraefikRouterPlan.ALONE;
         }
         awaitFirstSnapshot(services);
         return decide(new PlannerInput(configured, registry, around), services).routers();
@@ -173,7 +173,7 @@ public final class LiveRouterPlanner implements LocalTraefikModel {
         if (before != null && before.input().equals(input)) {
             return before.decision();
         }
-        ForeignConfiguration known = new ForeignConfiguration(
+        UserTraefikConfiguration known = new UserTraefikConfiguration(
                 input.around().version().or(memory::version),
                 input.around().oldRules().or(memory::oldRules),
                 input.around().routers(),
@@ -237,7 +237,7 @@ public final class LiveRouterPlanner implements LocalTraefikModel {
     private void awaitFirstSnapshot(Collection<Service> services) {
         boolean mayBypass = services.stream()
                 .anyMatch(service ->
-                        service.section() == Section.HTTP && service.route().isEmpty());
+                        service.section() == ServicesYamlSection.HTTP && service.route().isEmpty());
         Duration forAnswer =
                 mayBypass ? ApiHealth.FIRST_ANSWER : memory().oldRules().isEmpty() ? FIRST_READ : Duration.ZERO;
         Duration forFiles = mayBypass ? FIRST_READ_FOR_SITES : FIRST_READ;
@@ -262,7 +262,7 @@ public final class LiveRouterPlanner implements LocalTraefikModel {
         return configured.templates().stream()
                 .filter(template -> !(around.all() && isOurs(template)))
                 .flatMap(template ->
-                        catchAlls(template, () -> CatchAllCauses.text(template.output()), services).stream())
+                        catchAlls(template, () -> CatchAllShadowingExplainer.text(template.output()), services).stream())
                 .collect(Collectors.toMap(Cause::key, cause -> cause, (first, _) -> first, TreeMap::new))
                 .values()
                 .stream()
@@ -271,8 +271,8 @@ public final class LiveRouterPlanner implements LocalTraefikModel {
 
     /** Returns a cause for each catch-all that takes sites from that text of a template's output. */
     public List<Cause> catchAlls(NodeSettings.Template template, Supplier<String> text, Collection<Service> services) {
-        return ProviderFiles.isProvided(template.output())
-                ? catchAlls.computeIfAbsent(template, CatchAllCauses::new).of(text, settings.get(), services, around)
+        return DynamicConfigFileReader.isProvided(template.output())
+                ? catchAlls.computeIfAbsent(template, CatchAllShadowingExplainer::new).of(text, settings.get(), services, around)
                 : List.of();
     }
 

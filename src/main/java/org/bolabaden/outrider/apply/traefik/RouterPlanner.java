@@ -11,17 +11,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.model.RuleFormSelector;
-import org.bolabaden.outrider.apply.render.model.TraefikRouters;
-import org.bolabaden.outrider.apply.render.model.TraefikRouters.OfService;
+import org.bolabaden.outrider.apply.render.model.HostRuleStyleSelector;
+import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
+import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan.OfService;
 import org.bolabaden.outrider.apply.render.model.TraefikRules;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
@@ -46,32 +46,32 @@ final class RouterPlanner {
     static final int LAST = 2;
 
     private final NodeSettings.Traefik settings;
-    private final ForeignConfiguration existing;
+    private final UserTraefikConfiguration existing;
 
     private final TraefikRules rules;
-    private final CatchAllPriorityLift floor;
-    private final Map<String, List<ForeignRouter>> byHost = new HashMap<>();
-    private final List<ForeignRouter> wildcardRouters = new ArrayList<>();
+    private final PriorityAboveCatchAll floor;
+    private final Map<String, List<UserDefinedRouter>> byHost = new HashMap<>();
+    private final List<UserDefinedRouter> wildcardRouters = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
-    private final Map<String, ForeignRouter> remembered = new LinkedHashMap<>();
+    private final Map<String, UserDefinedRouter> remembered = new LinkedHashMap<>();
 
     private RouterPlanner(
             NodeSettings.Traefik settings,
-            ForeignConfiguration existing,
-            List<ForeignRouter> before,
+            UserTraefikConfiguration existing,
+            List<UserDefinedRouter> before,
             Collection<Service> services) {
         this.rules = new TraefikRules(services);
-        this.floor = new CatchAllPriorityLift(existing, services);
+        this.floor = new PriorityAboveCatchAll(existing, services);
         this.settings = settings;
         this.existing = existing;
 
         Set<String> present =
-                existing.routers().stream().map(ForeignRouter::name).collect(Collectors.toSet());
+                existing.routers().stream().map(UserDefinedRouter::name).collect(Collectors.toSet());
         Stream.concat(
                         existing.routers().stream(),
                         before.stream()
                                 .filter(router -> !present.contains(router.name()))
-                                .map(ForeignRouter::away))
+                                .map(UserDefinedRouter::away))
                 .forEach(this::index);
     }
 
@@ -81,7 +81,7 @@ final class RouterPlanner {
      * @param notes messages for the operator
      * @param remembered the user's routers that guard a service, which still count after they have gone
      */
-    record Decision(TraefikRouters routers, List<Note> notes, List<ForeignRouter> remembered) {
+    record Decision(TraefikRouterPlan routers, List<Note> notes, List<UserDefinedRouter> remembered) {
         Decision {
             notes = List.copyOf(notes);
             remembered = List.copyOf(remembered);
@@ -103,24 +103,24 @@ final class RouterPlanner {
     static Decision decide(
             Collection<Service> services,
             NodeSettings.Traefik settings,
-            ForeignConfiguration existing,
-            List<ForeignRouter> before) {
+            UserTraefikConfiguration existing,
+            List<UserDefinedRouter> before) {
         RouterPlanner planner = new RouterPlanner(settings, existing, before, services);
-        RuleFormSelector forms = new RuleFormSelector(
+        HostRuleStyleSelector forms = new HostRuleStyleSelector(
                 existing.entrances().tls(), existing.version().or(settings::version));
-        RouterTls tls = new RouterTls(existing, forms, settings, planner.notes::add);
+        RouterTlsOptionsPlanner tls = new RouterTlsOptionsPlanner(existing, forms, settings, planner.notes::add);
         Map<ServiceName, OfService> routers = new HashMap<>();
         services.stream()
                 .filter(service ->
-                        service.section() == Section.HTTP && service.route().isEmpty())
+                        service.section() == ServicesYamlSection.HTTP && service.route().isEmpty())
                 .forEach(service -> routers.put(service.name(), tls.complete(service, planner.of(service))));
         return new Decision(
-                new TraefikRouters(
+                new TraefikRouterPlan(
                         settings.version().or(existing::version),
                         existing.oldRules().map(old -> !old).orElse(false),
-                        existing.routers().stream().noneMatch(ForeignRouter::takesWhatIsLeft),
+                        existing.routers().stream().noneMatch(UserDefinedRouter::takesWhatIsLeft),
                         existing.routers().stream()
-                                .mapToInt(ForeignRouter::priority)
+                                .mapToInt(UserDefinedRouter::priority)
                                 .reduce(existing.entrances().lowestRedirect(), Math::min),
                         routers,
                         planner::isGuarded,
@@ -134,18 +134,18 @@ final class RouterPlanner {
                 List.copyOf(planner.remembered.values()));
     }
 
-    private static Map<ServiceName, String> twins(Collection<Service> services, ForeignConfiguration existing) {
+    private static Map<ServiceName, String> twins(Collection<Service> services, UserTraefikConfiguration existing) {
         return existing.entrances()
                 .httpsEntryPoint()
                 .map(httpsEntryPoint -> services.stream()
-                        .filter(service -> service.section() == Section.HTTP
+                        .filter(service -> service.section() == ServicesYamlSection.HTTP
                                 && service.route().isEmpty())
                         .filter(httpsEntryPoint::isFreeFor)
                         .collect(Collectors.toMap(Service::name, any -> httpsEntryPoint.entryPoint())))
                 .orElse(Map.of());
     }
 
-    private void index(ForeignRouter router) {
+    private void index(UserDefinedRouter router) {
         if (router.rule().takesUnnamedHosts()) {
             wildcardRouters.add(router);
         } else {
@@ -160,13 +160,13 @@ final class RouterPlanner {
      * Returns the user's routers that take requests for a host. A router for every host counts only if it guards all
      * requests.
      */
-    private Stream<ForeignRouter> at(String host) {
+    private Stream<UserDefinedRouter> at(String host) {
         return Stream.concat(byHost.getOrDefault(host, List.of()).stream(), wildcardRouters.stream())
                 .filter(router -> router.rule().reach(host) != RuleCoverage.NOTHING)
                 .filter(router -> !router.takesEveryHost() || (router.isCatchAll() && isGuard(router)));
     }
 
-    private boolean isGuard(ForeignRouter router) {
+    private boolean isGuard(UserDefinedRouter router) {
         return existing.guards(router);
     }
 
@@ -176,7 +176,7 @@ final class RouterPlanner {
 
     private OfService of(Service service) {
         Set<String> hosts = hosts(service);
-        Map<ForeignRouter, RuleCoverage> taking = new LinkedHashMap<>();
+        Map<UserDefinedRouter, RuleCoverage> taking = new LinkedHashMap<>();
         for (String host : hosts) {
             at(host).forEach(router -> taking.merge(router, router.rule().reach(host), RuleCoverage::or));
         }
@@ -190,7 +190,7 @@ final class RouterPlanner {
                 || service.site().access().forward().isPresent();
         boolean decided = login || service.middlewares().filter(List::isEmpty).isPresent();
         missing(service, middlewares);
-        Optional<ForeignRouter> ownTls = taking.keySet().stream()
+        Optional<UserDefinedRouter> ownTls = taking.keySet().stream()
                 .filter(router -> router.ownTls() && router.present())
                 .findFirst();
         if (ownTls.isPresent()) {
@@ -204,7 +204,7 @@ final class RouterPlanner {
                         && entry.getKey().present()
                         && !isGuard(entry.getKey())
                         && !existing.redirects(entry.getKey().middlewares()));
-        Optional<ForeignRouter> guard = taking.entrySet().stream()
+        Optional<UserDefinedRouter> guard = taking.entrySet().stream()
                 .filter(entry -> guardsAll(entry.getKey(), entry.getValue(), open))
                 .map(Map.Entry::getKey)
                 .findFirst()
@@ -224,20 +224,20 @@ final class RouterPlanner {
      * a condition such as the client's address, unless it redirects or an unguarded router serves the whole host anyway
      * ({@code open}).
      */
-    private boolean guardsAll(ForeignRouter router, RuleCoverage reach, boolean open) {
+    private boolean guardsAll(UserDefinedRouter router, RuleCoverage reach, boolean open) {
         boolean guard = isGuard(router);
         return (guard && reach == RuleCoverage.ALL)
                 || (reach == RuleCoverage.SOME && !open && !existing.redirects(router.middlewares()))
                 || (guard && !isExcludable(router));
     }
 
-    private static boolean isExcludable(ForeignRouter router) {
+    private static boolean isExcludable(UserDefinedRouter router) {
         return Rule.fault(router.text(), Protocol.HTTP).isEmpty();
     }
 
     private OfService beside(
-            Service service, Set<String> hosts, Map<ForeignRouter, RuleCoverage> taking, List<String> middlewares) {
-        List<ForeignRouter> guarding =
+            Service service, Set<String> hosts, Map<UserDefinedRouter, RuleCoverage> taking, List<String> middlewares) {
+        List<UserDefinedRouter> guarding =
                 taking.keySet().stream().filter(this::isGuard).toList();
         guarding.forEach(this::remember);
         if (!guarding.isEmpty()) {
@@ -255,12 +255,12 @@ final class RouterPlanner {
     private OfService rankedRouters(
             Service service,
             Set<String> hosts,
-            Collection<ForeignRouter> taking,
-            List<ForeignRouter> guarding,
+            Collection<UserDefinedRouter> taking,
+            List<UserDefinedRouter> guarding,
             List<String> middlewares,
             boolean harmless) {
         List<String> except = Stream.concat(
-                        guarding.stream().map(ForeignRouter::text), guardedWithin(service, hosts).stream())
+                        guarding.stream().map(UserDefinedRouter::text), guardedWithin(service, hosts).stream())
                 .toList();
         int length = new OfService(true, true, true, 0, except, middlewares)
                 .rule(rules.ofNames(service))
@@ -286,7 +286,7 @@ final class RouterPlanner {
         return guarded.stream().map(HostPattern::new).map(TraefikRules::like).toList();
     }
 
-    private OfService held(Service service, ForeignRouter guard, boolean byTls) {
+    private OfService held(Service service, UserDefinedRouter guard, boolean byTls) {
         remember(guard);
         String why = byTls
                 ? "it has TLS options, which Traefik would drop if Outrider added a second router; remove that"
@@ -303,18 +303,18 @@ final class RouterPlanner {
                                 : "is" + " reserved for ")
                         + guard.shown() + (isGone(guard) ? ", which is gone," : "")
                         + " so that no client can bypass that router's protection; " + why));
-        return new OfService(false, false, false, refused ? TraefikRouters.ABOVE_LABELS : 0, List.of(), List.of());
+        return new OfService(false, false, false, refused ? TraefikRouterPlan.ABOVE_LABELS : 0, List.of(), List.of());
     }
 
     /**
      * Returns true if a remembered router is known to be gone. Without the API, a router from labels may well still be
      * there.
      */
-    private boolean isGone(ForeignRouter router) {
-        return !router.present() && (existing.all() || router.name().endsWith("@" + FileAdapter.PROVIDER));
+    private boolean isGone(UserDefinedRouter router) {
+        return !router.present() && (existing.all() || router.name().endsWith("@" + FileConfigParser.PROVIDER));
     }
 
-    private static String remedy(ForeignRouter router) {
+    private static String remedy(UserDefinedRouter router) {
         if (router.isGuessed()) {
             return "Outrider cannot read the file that defines the router, so it assumes that the router requires"
                     + " authentication; set traefik.api in"
@@ -334,7 +334,7 @@ final class RouterPlanner {
                 + (named.isEmpty() ? "[] if the site is public" : named + ", or [] if the site is public");
     }
 
-    private void remember(ForeignRouter router) {
+    private void remember(UserDefinedRouter router) {
         if (!router.isGuessed()) {
             remembered.put(router.name(), router);
         }
@@ -353,7 +353,7 @@ final class RouterPlanner {
 
     static List<String> qualified(List<String> middlewares) {
         return middlewares.stream()
-                .map(name -> ConfigElement.qualified(name, FileAdapter.PROVIDER))
+                .map(name -> ConfigElement.qualified(name, FileConfigParser.PROVIDER))
                 .toList();
     }
 

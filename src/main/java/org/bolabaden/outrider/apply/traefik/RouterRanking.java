@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.model.TraefikRouters;
+import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
 import org.bolabaden.outrider.apply.traefik.RouterPlanner.Note;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
@@ -27,8 +27,8 @@ import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
 record RouterRanking(
         Service service,
         Set<String> hosts,
-        Collection<ForeignRouter> taking,
-        ForeignConfiguration around,
+        Collection<UserDefinedRouter> taking,
+        UserTraefikConfiguration around,
         Consumer<Note> notes) {
     // Priorities read from Traefik are capped at this value, so a router that has it may really rank higher.
     private static final int HUGE = Integer.MAX_VALUE / 2;
@@ -58,10 +58,10 @@ record RouterRanking(
                             true,
                             "may be served without its authentication or IP allowlist by " + router.shown()
                                     + ", whose priority is too high; expected one below " + HUGE));
-            return new Rank(TraefikRouters.ABOVE_LABELS, true);
+            return new Rank(TraefikRouterPlan.ABOVE_LABELS, true);
         }
-        Optional<ForeignRouter> open =
-                present().filter(this::servesAllUnguarded).max(Comparator.comparingInt(ForeignRouter::priority));
+        Optional<UserDefinedRouter> open =
+                present().filter(this::servesAllUnguarded).max(Comparator.comparingInt(UserDefinedRouter::priority));
         if (isGuarded() && open.isPresent()) {
             note(
                     false,
@@ -82,8 +82,8 @@ record RouterRanking(
                 .orElse(new Rank(0, true));
     }
 
-    private Optional<ForeignRouter> first(Stream<ForeignRouter> before) {
-        Optional<ForeignRouter> lowest = before.min(Comparator.comparingInt(ForeignRouter::priority));
+    private Optional<UserDefinedRouter> first(Stream<UserDefinedRouter> before) {
+        Optional<UserDefinedRouter> lowest = before.min(Comparator.comparingInt(UserDefinedRouter::priority));
         lowest.ifPresent(router -> note(
                 false,
                 "is served by " + router.shown()
@@ -91,7 +91,7 @@ record RouterRanking(
         return lowest;
     }
 
-    private Stream<ForeignRouter> present() {
+    private Stream<UserDefinedRouter> present() {
         return taking.stream().filter(router -> router.present() && router.priority() > RouterPlanner.LAST);
     }
 
@@ -100,11 +100,11 @@ record RouterRanking(
                 || around.guards(RouterPlanner.qualified(service.middlewares().orElse(List.of())));
     }
 
-    private boolean servesAllUnguarded(ForeignRouter router) {
+    private boolean servesAllUnguarded(UserDefinedRouter router) {
         return takesAll(router) && !around.guards(router) && !around.redirects(router.middlewares());
     }
 
-    private boolean takesAll(ForeignRouter router) {
+    private boolean takesAll(UserDefinedRouter router) {
         return hosts.stream().anyMatch(host -> router.rule().reach(host) == RuleCoverage.ALL);
     }
 

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
-import org.bolabaden.outrider.support.json.SkippableRecord;
+import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 
 /**
  * The facts about Traefik that are kept on disk for the times when it does not answer.
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.json.SkippableRecord;
 record SavedTraefikState(
         Optional<TraefikVersion> version,
         Optional<Boolean> oldRules,
-        List<ForeignRouter> guards,
+        List<UserDefinedRouter> guards,
         Optional<String> tlsOptions,
         List<EntryPointTls> entryPoints) {
     static final SavedTraefikState NOTHING =
@@ -52,14 +52,14 @@ record SavedTraefikState(
 
     @RegisterForReflection
     private record GuardingRouter(String name, String rule, boolean ownTls, int priority, List<String> middlewares)
-            implements SkippableRecord {
-        static GuardingRouter of(ForeignRouter router) {
+            implements SkipIfInvalidRecord {
+        static GuardingRouter of(UserDefinedRouter router) {
             return new GuardingRouter(
                     router.name(), router.text(), router.ownTls(), router.priority(), router.middlewares());
         }
 
-        ForeignRouter toRouter() {
-            return ForeignRouter.of(name, rule, middlewares, ownTls, priority).away();
+        UserDefinedRouter toRouter() {
+            return UserDefinedRouter.of(name, rule, middlewares, ownTls, priority).away();
         }
     }
 

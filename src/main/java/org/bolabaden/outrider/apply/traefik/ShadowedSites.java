@@ -7,23 +7,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
 
 /** Finds the sites of services.yaml whose rendered routers rank below a catch-all. Pure. */
 final class ShadowedSites {
-    private final Map<String, List<ForeignRouter>> byHost = new HashMap<>();
-    private final List<ForeignRouter> byPattern = new ArrayList<>();
+    private final Map<String, List<UserDefinedRouter>> byHost = new HashMap<>();
+    private final List<UserDefinedRouter> byPattern = new ArrayList<>();
     private final Collection<Service> services;
 
-    ShadowedSites(List<ForeignRouter> rendered, Collection<Service> services) {
+    ShadowedSites(List<UserDefinedRouter> rendered, Collection<Service> services) {
         this.services = services;
         rendered.stream().filter(router -> !router.takesEveryHost()).forEach(this::index);
     }
 
-    private void index(ForeignRouter router) {
+    private void index(UserDefinedRouter router) {
         if (router.rule().takesUnnamedHosts()) {
             byPattern.add(router);
         } else {
@@ -35,7 +35,7 @@ final class ShadowedSites {
     }
 
     /** Returns the names of the services whose routers for a host rank below that catch-all. */
-    List<String> below(ForeignRouter catchAll) {
+    List<String> below(UserDefinedRouter catchAll) {
         return whose(routers ->
                 !routers.isEmpty() && routers.stream().allMatch(router -> router.priority() <= catchAll.priority()));
     }
@@ -45,10 +45,10 @@ final class ShadowedSites {
         return whose(List::isEmpty);
     }
 
-    private List<String> whose(Predicate<List<ForeignRouter>> routers) {
+    private List<String> whose(Predicate<List<UserDefinedRouter>> routers) {
         return services.stream()
                 .filter(service ->
-                        service.section() == Section.HTTP && service.route().isEmpty())
+                        service.section() == ServicesYamlSection.HTTP && service.route().isEmpty())
                 .filter(service -> service.hosts().stream()
                         .map(host -> routersOf(HostPattern.sample(host.text())))
                         .anyMatch(routers))
@@ -57,13 +57,13 @@ final class ShadowedSites {
     }
 
     /** A router for some paths, such as those of static files, counts only if none takes the whole host. */
-    private List<ForeignRouter> routersOf(String host) {
-        List<ForeignRouter> named = byHost.getOrDefault(host, List.of());
-        List<ForeignRouter> some = Stream.concat(named.stream(), byPattern.stream())
+    private List<UserDefinedRouter> routersOf(String host) {
+        List<UserDefinedRouter> named = byHost.getOrDefault(host, List.of());
+        List<UserDefinedRouter> some = Stream.concat(named.stream(), byPattern.stream())
                 .filter(router -> router.rule().reach(host) != RuleCoverage.NOTHING)
                 .filter(router -> named.isEmpty() || router.priority() > RouterPlanner.LAST)
                 .toList();
-        List<ForeignRouter> whole = some.stream()
+        List<UserDefinedRouter> whole = some.stream()
                 .filter(router -> router.rule().reach(host) == RuleCoverage.ALL)
                 .toList();
         return whole.isEmpty() ? some : whole;

@@ -24,22 +24,22 @@ record FileProviderDirectory(Path onHost, Map<Path, Path> mounted) {
      * @param spare the directory on the host to use if Traefik has none there
      */
     static FileProviderDirectory find(
-            TraefikContainer traefik, TraefikConfigTree settings, Path spare, RequiredChanges lacks)
-            throws UnknownTraefikException {
+            TraefikContainer traefik, TraefikConfigTree settings, Path spare, RequiredTraefikChanges lacks)
+            throws TraefikInspectionException {
         TraefikConfigTree provider = settings.at("providers", "file");
         String directory = provider.at("directory").text();
         FileProviderDirectory found = directory.isEmpty()
                 ? ofFile(traefik, provider.at("filename").text(), spare, lacks)
                 : ofDirectory(traefik, traefik.resolve(directory), spare, lacks);
         if (provider.at("watch").text().matches("(?i)0|f|false")) {
-            lacks.settings.add(RequiredSetting.on("providers", "file", "watch"));
+            lacks.settings.add(RequiredTraefikSetting.on("providers", "file", "watch"));
         }
         return found;
     }
 
     private static FileProviderDirectory ofDirectory(
-            TraefikContainer traefik, Path directory, Path spare, RequiredChanges lacks)
-            throws UnknownTraefikException {
+            TraefikContainer traefik, Path directory, Path spare, RequiredTraefikChanges lacks)
+            throws TraefikInspectionException {
         Map<Path, Path> mounted = new TreeMap<>();
         traefik.mounts().stream()
                 .filter(mount ->
@@ -62,9 +62,9 @@ record FileProviderDirectory(Path onHost, Map<Path, Path> mounted) {
      * files that are not for Traefik.
      */
     private static FileProviderDirectory ofFile(
-            TraefikContainer traefik, String filename, Path spare, RequiredChanges lacks)
-            throws UnknownTraefikException {
-        lacks.settings.add(RequiredSetting.text(NEW.toString(), "providers", "file", "directory"));
+            TraefikContainer traefik, String filename, Path spare, RequiredTraefikChanges lacks)
+            throws TraefikInspectionException {
+        lacks.settings.add(RequiredTraefikSetting.text(NEW.toString(), "providers", "file", "directory"));
         lacks.mounts.add(spare + ":" + NEW);
         if (filename.isEmpty()) {
             return new FileProviderDirectory(spare, Map.of());
@@ -81,9 +81,9 @@ record FileProviderDirectory(Path onHost, Map<Path, Path> mounted) {
         return new FileProviderDirectory(spare, Map.of(name, source));
     }
 
-    private static Path onHost(TraefikContainer traefik, Path path) throws UnknownTraefikException {
+    private static Path onHost(TraefikContainer traefik, Path path) throws TraefikInspectionException {
         return traefik.onHost(path)
-                .orElseThrow(() -> new UnknownTraefikException(path + " of " + traefik
+                .orElseThrow(() -> new TraefikInspectionException(path + " of " + traefik
                         + " is in a tmpfs or in a volume whose driver is not 'local', where Outrider cannot write:"
                         + " mount a directory of the host there"));
     }

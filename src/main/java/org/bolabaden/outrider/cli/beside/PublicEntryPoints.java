@@ -25,12 +25,12 @@ record PublicEntryPoints(Optional<EntryPoint> secure, Optional<EntryPoint> plain
      * @param address this node's address
      */
     static PublicEntryPoints find(
-            TraefikContainer traefik, Map<String, EntryPoint> all, String address, RequiredChanges lacks)
-            throws UnknownTraefikException {
+            TraefikContainer traefik, Map<String, EntryPoint> all, String address, RequiredTraefikChanges lacks)
+            throws TraefikInspectionException {
         Optional<EntryPoint> secure = behind(HTTPS, "websecure", traefik, all);
         Optional<EntryPoint> plain = behind(HTTP, "web", traefik, all).filter(one -> !secure.equals(Optional.of(one)));
         EntryPoint first = secure.or(() -> plain)
-                .orElseThrow(() -> new UnknownTraefikException(
+                .orElseThrow(() -> new TraefikInspectionException(
                         traefik + " has no recognisable public entry point: expected"
                                 + " one at port 443 or 80, or one named websecure or web"));
         int usual = secure.isPresent() ? HTTPS : HTTP;
@@ -54,11 +54,11 @@ record PublicEntryPoints(Optional<EntryPoint> secure, Optional<EntryPoint> plain
     }
 
     private static int reached(
-            EntryPoint entryPoint, int usual, TraefikContainer traefik, String address, RequiredChanges lacks)
-            throws UnknownTraefikException {
+            EntryPoint entryPoint, int usual, TraefikContainer traefik, String address, RequiredTraefikChanges lacks)
+            throws TraefikInspectionException {
         if (traefik.isInHostNetwork()) {
             if (!isAt(entryPoint.host(), address)) {
-                throw new UnknownTraefikException("the entry point " + entryPoint.name() + " listens only on "
+                throw new TraefikInspectionException("the entry point " + entryPoint.name() + " listens only on "
                         + entryPoint.host() + ", but the other nodes connect to " + address
                         + ": give it the address :" + entryPoint.port());
             }

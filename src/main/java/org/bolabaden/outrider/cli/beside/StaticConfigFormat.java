@@ -29,10 +29,10 @@ enum StaticConfigFormat {
      * Formats Traefik settings as lines of flags, environment variables, YAML or TOML. Settings with the same parent
      * keys must be adjacent in the list.
      */
-    List<String> lines(List<RequiredSetting> settings) {
+    List<String> lines(List<RequiredTraefikSetting> settings) {
         List<String> lines = new ArrayList<>();
         List<String> open = List.of();
-        for (RequiredSetting setting : settings) {
+        for (RequiredTraefikSetting setting : settings) {
             List<String> keys = setting.keys();
             List<String> parents = setting.isSection() ? keys : keys.subList(0, keys.size() - 1);
             switch (this) {
@@ -45,7 +45,7 @@ enum StaticConfigFormat {
         return lines;
     }
 
-    private static List<String> yaml(RequiredSetting setting, List<String> open) {
+    private static List<String> yaml(RequiredTraefikSetting setting, List<String> open) {
         List<String> keys = setting.keys();
         List<String> lines = new ArrayList<>();
         for (int depth = 0; depth < keys.size(); depth++) {
@@ -57,7 +57,7 @@ enum StaticConfigFormat {
         return lines;
     }
 
-    private static List<String> toml(RequiredSetting setting, List<String> table, List<String> open) {
+    private static List<String> toml(RequiredTraefikSetting setting, List<String> table, List<String> open) {
         List<String> lines = new ArrayList<>();
         if (!table.equals(open)) {
             lines.add("[" + String.join(".", table) + "]");
@@ -68,14 +68,14 @@ enum StaticConfigFormat {
         return lines;
     }
 
-    private static String plain(RequiredSetting setting) {
+    private static String plain(RequiredTraefikSetting setting) {
         return setting.value().isArray()
                 ? setting.value().valueStream().map(item -> item.asText()).collect(Collectors.joining(","))
                 : setting.isSection() ? "true" : setting.value().asText();
     }
 
     /** Formats the setting's value in a syntax that is valid in JSON, YAML and TOML alike. */
-    private static String typed(RequiredSetting setting) {
+    private static String typed(RequiredTraefikSetting setting) {
         return setting.value().isArray()
                 ? setting.value().valueStream().map(Object::toString).collect(Collectors.joining(", ", "[", "]"))
                 : setting.value().toString();

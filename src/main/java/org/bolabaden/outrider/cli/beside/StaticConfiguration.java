@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.docker.ContainerFile;
+import org.bolabaden.outrider.fleet.docker.FileInContainer;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
-import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
+import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
@@ -28,17 +28,17 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 record StaticConfiguration(StaticConfigFormat form, TraefikConfigTree tree, Optional<Path> file, boolean changed) {
     /** Reads a file of the container. */
     interface ContainerFiles {
-        Optional<ContainerFile> read(Path path) throws IOException;
+        Optional<FileInContainer> read(Path path) throws IOException;
     }
 
     static StaticConfiguration of(TraefikContainer traefik, ContainerFiles files) throws IOException {
         // If "sh -c" starts Traefik, "docker inspect" does not show the flags that Traefik really gets.
         if (traefik.words().stream().anyMatch(word -> word.matches("-[a-z]{0,3}c"))) {
-            throw new UnknownTraefikException(traefik + " starts Traefik through a shell, so its settings are unknown:"
+            throw new TraefikInspectionException(traefik + " starts Traefik through a shell, so its settings are unknown:"
                     + " give Traefik's flags as the container's command, or in a traefik.yml");
         }
         for (Path path : candidates(traefik)) {
-            Optional<ContainerFile> found = files.read(path);
+            Optional<FileInContainer> found = files.read(path);
             if (found.isPresent()) {
                 return ofFile(traefik, path, found.get());
             }
@@ -48,7 +48,7 @@ record StaticConfiguration(StaticConfigFormat form, TraefikConfigTree tree, Opti
         traefik.flags().forEach((name, value) -> labels.put("traefik." + asWritten(name, traefik.words()), value));
         return new StaticConfiguration(
                 flagged || labels.isEmpty() ? StaticConfigFormat.FLAGS : StaticConfigFormat.ENVIRONMENT,
-                LabelAdapter.tree(labels),
+                LabelConfigParser.tree(labels),
                 Optional.empty(),
                 false);
     }
@@ -71,18 +71,18 @@ record StaticConfiguration(StaticConfigFormat form, TraefikConfigTree tree, Opti
                 .toList();
     }
 
-    private static StaticConfiguration ofFile(TraefikContainer traefik, Path path, ContainerFile file)
-            throws UnknownTraefikException {
+    private static StaticConfiguration ofFile(TraefikContainer traefik, Path path, FileInContainer file)
+            throws TraefikInspectionException {
         boolean toml = path.toString().toLowerCase(Locale.ROOT).endsWith(".toml");
         try {
             return new StaticConfiguration(
                     toml ? StaticConfigFormat.TOML : StaticConfigFormat.YAML,
-                    toml ? FileAdapter.toml(file.text()) : FileAdapter.yaml(file.text()),
+                    toml ? FileConfigParser.toml(file.text()) : FileConfigParser.yaml(file.text()),
                     Optional.of(path),
                     file.changed().isAfter(traefik.started()));
         } catch (JsonProcessingException | YamlEngineException invalid) {
             // The parser's message would quote the file.
-            throw new UnknownTraefikException(traefik.onHost(path).orElse(path) + " is not valid "
+            throw new TraefikInspectionException(traefik.onHost(path).orElse(path) + " is not valid "
                     + (toml ? "TOML" : "YAML") + ": correct it before " + traefik + " restarts");
         }
     }

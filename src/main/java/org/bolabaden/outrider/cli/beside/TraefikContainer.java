@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.docker.Container.Port;
-import org.bolabaden.outrider.fleet.docker.TraefikStaticSources;
+import org.bolabaden.outrider.fleet.docker.TraefikStaticConfigSources;
 
 /** A running container, as {@code docker inspect} describes it. */
 record TraefikContainer(JsonNode inspected) {
@@ -48,13 +48,13 @@ record TraefikContainer(JsonNode inspected) {
     /** Returns true if its image, its program or its flags are Traefik's. */
     boolean isTraefik() {
         return words().stream().limit(2).anyMatch(word -> word.matches("(.*/)?traefik"))
-                || TraefikStaticSources.of(image(), words(), environment(), Map.of())
+                || TraefikStaticConfigSources.of(image(), words(), environment(), Map.of())
                         .isPresent();
     }
 
     /** Returns Traefik's command-line flags by lower-case name, or its environment variables if it has no flags. */
     Map<String, String> flags() {
-        return TraefikStaticSources.of("traefik", words(), environment(), Map.of())
+        return TraefikStaticConfigSources.of("traefik", words(), environment(), Map.of())
                 .orElseThrow()
                 .flags();
     }

@@ -12,19 +12,19 @@ final class TraefikContainerFinder {
     private TraefikContainerFinder() {}
 
     /** The named container, else the only Traefik, else the only one that publishes port 443. */
-    static TraefikContainer among(List<JsonNode> running, Optional<String> named) throws UnknownTraefikException {
+    static TraefikContainer among(List<JsonNode> running, Optional<String> named) throws TraefikInspectionException {
         List<TraefikContainer> all = running.stream().map(TraefikContainer::new).toList();
         if (named.isPresent()) {
             return supported(all.stream()
                     .filter(one -> one.name().equals(named.get()))
                     .findFirst()
-                    .orElseThrow(() -> new UnknownTraefikException(
+                    .orElseThrow(() -> new TraefikInspectionException(
                             "no container named " + named.get() + " runs: docker ps shows the names")));
         }
         List<TraefikContainer> traefiks =
                 all.stream().filter(TraefikContainer::isTraefik).toList();
         if (traefiks.isEmpty()) {
-            throw new UnknownTraefikException(
+            throw new TraefikInspectionException(
                     "no container of Traefik runs on this host: start it, or name its container with --container");
         }
         List<TraefikContainer> chosen = traefiks.stream()
@@ -33,21 +33,21 @@ final class TraefikContainerFinder {
                         || one.ports().stream().anyMatch(port -> port.published() == HTTPS))
                 .toList();
         if (chosen.size() != 1) {
-            throw new UnknownTraefikException("several containers of Traefik run ("
+            throw new TraefikInspectionException("several containers of Traefik run ("
                     + traefiks.stream().map(TraefikContainer::name).sorted().collect(Collectors.joining(", "))
                     + "): choose the one that serves clients with --container");
         }
         return supported(chosen.getFirst());
     }
 
-    private static TraefikContainer supported(TraefikContainer traefik) throws UnknownTraefikException {
+    private static TraefikContainer supported(TraefikContainer traefik) throws TraefikInspectionException {
         if (!traefik.label("com.docker.swarm.service.name").isEmpty()) {
-            throw new UnknownTraefikException(
+            throw new TraefikInspectionException(
                     traefik
                             + " is a task of Docker Swarm, which routes between hosts itself: run Traefik as a plain container");
         }
         if (traefik.networkMode().startsWith("container:")) {
-            throw new UnknownTraefikException(traefik + " uses the network of another container, so its ports are"
+            throw new TraefikInspectionException(traefik + " uses the network of another container, so its ports are"
                     + " unknown: give it a bridge network or the host's");
         }
         return traefik;

@@ -15,7 +15,7 @@ public final class TraefikRequirements {
     // challenges meant for other nodes themselves.
     private static final TraefikVersion SHARES_CHALLENGES = new TraefikVersion(3, 6, 10);
 
-    private final RequiredChanges lacks = new RequiredChanges();
+    private final RequiredTraefikChanges lacks = new RequiredTraefikChanges();
     private final TraefikContainer traefik;
     private final StaticConfiguration settings;
     private final Optional<TraefikVersion> version;
@@ -36,24 +36,24 @@ public final class TraefikRequirements {
             Optional<TraefikVersion> running,
             TrustedProxyAddresses fleet,
             Path spare)
-            throws UnknownTraefikException {
+            throws TraefikInspectionException {
         this.traefik = traefik;
         this.settings = settings;
         this.version = running.or(traefik::version);
         this.address = fleet.own();
         if (version.filter(known -> known.major() < OLDEST).isPresent()) {
-            throw new UnknownTraefikException(traefik + " is Traefik " + version.orElseThrow()
+            throw new TraefikInspectionException(traefik + " is Traefik " + version.orElseThrow()
                     + ", and Outrider needs Traefik 3: upgrade it first");
         }
         fleet.checkSubnet(traefik);
         if (!settings.tree().at("api").exists()) {
-            lacks.settings.add(RequiredSetting.section("api"));
+            lacks.settings.add(RequiredTraefikSetting.section("api"));
         }
         directory = FileProviderDirectory.find(traefik, settings.tree(), spare, lacks);
         Map<String, EntryPoint> entryPoints = settings.entryPoints();
         ports = PublicEntryPoints.find(traefik, entryPoints, address, lacks);
         ports.ofHops().forEach(entryPoint -> fleet.check(entryPoint, lacks));
-        resolver = AcmeResolvers.check(settings.tree(), entryPoints, ports.secure(), lacks);
+        resolver = AcmeResolverCheck.check(settings.tree(), entryPoints, ports.secure(), lacks);
         warnOfRelease();
     }
 
@@ -84,7 +84,7 @@ public final class TraefikRequirements {
 
     /** Returns the lines that tell the user what to change in Traefik. */
     public List<String> text() {
-        return new RequiredChangesText(traefik, settings, lacks).lines();
+        return new RequiredTraefikChangesText(traefik, settings, lacks).lines();
     }
 
     /** The lines for helm-free-deploy/lib/beside.sh, as KEY=VALUE. A key may repeat, and one without a value is left out. */
@@ -92,7 +92,7 @@ public final class TraefikRequirements {
         List<String> facts = new ArrayList<>(List.of(
                 "CONTAINER=" + traefik.name(),
                 "PROJECT=" + traefik.label("com.docker.compose.project"),
-                "COMPOSE_FILES=" + traefik.label(RequiredChangesText.COMPOSE_FILES),
+                "COMPOSE_FILES=" + traefik.label(RequiredTraefikChangesText.COMPOSE_FILES),
                 "NETWORK=" + (traefik.isInHostNetwork() ? "host" : "bridge"),
                 "DIRECTORY=" + directory.onHost(),
                 "EDGE=" + ports.edge(address).orElse(""),

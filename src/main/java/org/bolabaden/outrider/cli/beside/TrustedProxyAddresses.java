@@ -19,9 +19,9 @@ public record TrustedProxyAddresses(String own, List<String> nodes, Optional<Str
      * Adds to {@code lacks} the changes that the entry point needs to learn a visitor's address by either hop. The
      * addresses that it already trusts are kept.
      */
-    void check(EntryPoint entryPoint, RequiredChanges lacks) {
+    void check(EntryPoint entryPoint, RequiredTraefikChanges lacks) {
         String name = entryPoint.name();
-        Optional<RequiredSetting> proxy = trusting(name, "proxyProtocol", entryPoint.proxyProtocol());
+        Optional<RequiredTraefikSetting> proxy = trusting(name, "proxyProtocol", entryPoint.proxyProtocol());
         proxy.ifPresent(lacks.settings::add);
         // A Traefik that takes the PROXY hop works without this, so "outrider lint" is left to tell of it there.
         if (proxy.isPresent() && !entryPoint.forwardedHeaders().insecure()) {
@@ -39,7 +39,7 @@ public record TrustedProxyAddresses(String own, List<String> nodes, Optional<Str
     }
 
     /** Returns the list of trusted addresses with the nodes added; empty if it has them all. */
-    private Optional<RequiredSetting> trusting(String entryPoint, String key, EntryPoint.Trust trust) {
+    private Optional<RequiredTraefikSetting> trusting(String entryPoint, String key, EntryPoint.Trust trust) {
         List<String> missing =
                 nodes.stream().filter(node -> !isIn(node, trust.trustedIps())).toList();
         if (missing.isEmpty()) {
@@ -48,14 +48,14 @@ public record TrustedProxyAddresses(String own, List<String> nodes, Optional<Str
         List<String> all = Stream.concat(
                         trust.trustedIps().stream(), subnet.map(Stream::of).orElseGet(missing::stream))
                 .toList();
-        return Optional.of(RequiredSetting.list(all, "entryPoints", entryPoint, key, "trustedIPs"));
+        return Optional.of(RequiredTraefikSetting.list(all, "entryPoints", entryPoint, key, "trustedIPs"));
     }
 
     /**
      * Refuses the user's subnet if it misses a node, or would trust strangers because it is public or includes Docker's
      * gateway.
      */
-    void checkSubnet(TraefikContainer traefik) throws UnknownTraefikException {
+    void checkSubnet(TraefikContainer traefik) throws TraefikInspectionException {
         if (subnet.isEmpty()) {
             return;
         }
@@ -78,8 +78,8 @@ public record TrustedProxyAddresses(String own, List<String> nodes, Optional<Str
         }
     }
 
-    private UnknownTraefikException refused(String why) {
-        return new UnknownTraefikException(
+    private TraefikInspectionException refused(String why) {
+        return new TraefikInspectionException(
                 "--subnet " + subnet.orElseThrow() + " " + why + ": omit --subnet to trust only the nodes' own"
                         + " addresses");
     }

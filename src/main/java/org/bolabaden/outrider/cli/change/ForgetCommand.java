@@ -2,7 +2,7 @@ package org.bolabaden.outrider.cli.change;
 
 import java.util.Map;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
         description = "Forgets a service, host name or port whose container or node is gone: its alert is"
                 + " resolved, and another copy may"
                 + " take over.")
-public final class ForgetCommand extends JsonCommand {
+public final class ForgetCommand extends JsonOutputBaseCommand {
 
     @Parameters(paramLabel = "NAME", description = "A service, a host name or a port")
     private String name = "";

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.cli.change;
 
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.cli.command.JsonCommand;
-import org.bolabaden.outrider.cli.text.PrimaryText;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
+import org.bolabaden.outrider.cli.text.RedisPrimaryText;
 import org.bolabaden.outrider.report.api.json.PrimaryJson;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
 import picocli.CommandLine.Command;
@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "forget-primary",
         description = "Forgets this node's saved Redis primary, and follows the one that the Sentinels name now.")
-public final class ForgetPrimaryCommand extends JsonCommand {
+public final class ForgetPrimaryCommand extends JsonOutputBaseCommand {
     @Parameters(paramLabel = "SERVICE", description = "The service whose primary is forgotten")
     private String service = "";
 
@@ -25,7 +25,7 @@ public final class ForgetPrimaryCommand extends JsonCommand {
         boolean offered = now.primary().flatMap(PrimaryJson.Primary::backend).isPresent();
         return tell(now, offered, terminal -> {
             terminal.say("this node has forgotten the saved primary of " + now.name());
-            now.primary().ifPresent(primary -> PrimaryText.explain(terminal, primary));
+            now.primary().ifPresent(primary -> RedisPrimaryText.explain(terminal, primary));
         });
     }
 }

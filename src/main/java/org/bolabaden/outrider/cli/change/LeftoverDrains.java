@@ -6,7 +6,7 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
-import org.bolabaden.outrider.report.verdict.UpdateGrace;
+import org.bolabaden.outrider.report.verdict.RedeployAlertGrace;
 
 /** The drains that failed or interrupted redeployments have left on this node. They outlast a container that has crashed. Pure. */
 record LeftoverDrains(List<DrainsJson.Drain> all) {
@@ -15,14 +15,14 @@ record LeftoverDrains(List<DrainsJson.Drain> all) {
         return new LeftoverDrains(drains.stream()
                 .filter(drain -> drain.kind().equals("backend") && drain.by().equals(self.value()))
                 .filter(drain -> drain.reason()
-                        .filter(why -> why.equals(UpdateGrace.REDEPLOY) || why.startsWith(UpdateGrace.BROKEN_RELEASE))
+                        .filter(why -> why.equals(RedeployAlertGrace.REDEPLOY) || why.startsWith(RedeployAlertGrace.BROKEN_RELEASE))
                         .isPresent())
                 .toList());
     }
 
     /** Returns the reason for a failed release. It has the name that the user typed, which Traefik forgets with the container. */
     static String reason(String name) {
-        String reason = UpdateGrace.BROKEN_RELEASE + " of " + name;
+        String reason = RedeployAlertGrace.BROKEN_RELEASE + " of " + name;
         return reason.substring(0, Math.min(reason.length(), DrainRequest.LONGEST_TEXT));
     }
 

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.report.api.json.ServiceJson;
  * Waits until the new container of a redeployment answers: the sidecar's checks pass, so does Docker's health check
  * if the container has one, and its page works.
  */
-record ReadinessWait(SidecarClient sidecar, RedeployTarget target, ReplacedContainers containers, SmokeCheck page) {
+record ReadinessWait(SidecarClient sidecar, RedeployAffectedBackends target, ReplacedContainers containers, SmokeCheck page) {
     private static final Duration POLL = Duration.ofMillis(250);
     /** Two checks must pass, because the first may have reached the old container while it was stopping. */
     private static final int PROOFS = 2;
@@ -49,7 +49,7 @@ record ReadinessWait(SidecarClient sidecar, RedeployTarget target, ReplacedConta
     private boolean passes(Map<String, Set<Instant>> passed, Instant begin) {
         List<ServiceJson.Backend> present = now();
         for (ServiceJson.Backend backend : present) {
-            Set<Instant> proofs = passed.computeIfAbsent(RedeployTarget.id(backend), first -> new HashSet<>());
+            Set<Instant> proofs = passed.computeIfAbsent(RedeployAffectedBackends.id(backend), first -> new HashSet<>());
             backend.lastCheck().filter(check -> check.at().isAfter(begin)).ifPresent(check -> {
                 if (!check.passed()) {
                     proofs.clear();
@@ -60,7 +60,7 @@ record ReadinessWait(SidecarClient sidecar, RedeployTarget target, ReplacedConta
         }
         // A container that publishes another port is another backend, so they are counted and not compared.
         List<ServiceJson.Backend> proven = present.stream()
-                .filter(backend -> passed.getOrDefault(RedeployTarget.id(backend), Set.of())
+                .filter(backend -> passed.getOrDefault(RedeployAffectedBackends.id(backend), Set.of())
                                 .size()
                         >= PROOFS)
                 .toList();

@@ -58,7 +58,7 @@ public final class RedeployCommand extends BaseCommand {
                                 () -> misused("--timeout is '" + timeout + "', expected a duration such as 60s or 5m"));
         NodeSettings settings = files().settings();
         SidecarClient sidecar = new SidecarClient(settings);
-        RedeployTarget target = RedeployTarget.find(
+        RedeployAffectedBackends target = RedeployAffectedBackends.find(
                 name,
                 sidecar.list("/api/v1/services", ServiceJson.Service.class),
                 sidecar.get("/api/v1/discovered", DiscoveredJson.Discovered.class)

@@ -12,12 +12,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.BaseCommand;
-import org.bolabaden.outrider.cli.terminal.ProgressMessage;
+import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.DrainText;
 import org.bolabaden.outrider.report.api.json.DrainsJson.Drain;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
-import org.bolabaden.outrider.report.verdict.UpdateGrace;
+import org.bolabaden.outrider.report.verdict.RedeployAlertGrace;
 import org.bolabaden.outrider.support.observe.Traffic;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -44,7 +44,7 @@ final class Redeployment {
 
     private final Terminal terminal;
     private final SidecarClient sidecar;
-    private final RedeployTarget target;
+    private final RedeployAffectedBackends target;
     private final ReplacedContainers containers;
     private final Manner options;
     private final String name;
@@ -102,7 +102,7 @@ final class Redeployment {
         Map<String, Drain> before = drains();
         List<String> alone = target.alone();
         for (ServiceJson.Backend backend : target.backends()) {
-            String one = RedeployTarget.id(backend);
+            String one = RedeployAffectedBackends.id(backend);
             if (target.leftOut().contains(one)) {
                 continue;
             }
@@ -114,7 +114,7 @@ final class Redeployment {
         }
         if (!drained.isEmpty()) {
             terminal.say(name + " is drained on this node; clients go to " + String.join(", ", target.others()));
-            ProgressMessage.during(terminal, "waiting for open sessions to end", this::awaitEmpty);
+            ProgressSpinner.during(terminal, "waiting for open sessions to end", this::awaitEmpty);
         }
     }
 
@@ -124,7 +124,7 @@ final class Redeployment {
                     path(backend),
                     JsonNodeFactory.instance
                             .objectNode()
-                            .put("reason", UpdateGrace.REDEPLOY)
+                            .put("reason", RedeployAlertGrace.REDEPLOY)
                             .put("for", LONGEST_DRAIN)
                             .put("move_primary", true));
             drained.add(backend);
@@ -172,7 +172,7 @@ final class Redeployment {
     }
 
     private int replace(List<String> command, String typed) throws Exception {
-        RedeployErrorCheck visitors = RedeployErrorCheck.fromNow(sidecar, target);
+        RedeployFailedRequestsCheck visitors = RedeployFailedRequestsCheck.fromNow(sidecar, target);
         ReadinessWait answer = new ReadinessWait(sidecar, target, containers, new SmokeCheck(sidecar, target));
         Optional<String> goodImage =
                 containers.image().filter(_ -> target.leftOut().isEmpty());
@@ -184,7 +184,7 @@ final class Redeployment {
             terminal.say(terminal.bad("the command failed with exit code " + exit));
         }
 
-        Optional<Duration> failedAfter = ProgressMessage.during(
+        Optional<Duration> failedAfter = ProgressSpinner.during(
                 terminal, "waiting until " + name + " answers", () -> answer.failsAfter(options.limit()));
         drained.addAll(target.leftOut());
         if (failedAfter.isEmpty()) {
@@ -219,13 +219,13 @@ final class Redeployment {
     }
 
     /** The new container's first visitors count too. */
-    private boolean haveFailed(RedeployErrorCheck visitors) throws Exception {
+    private boolean haveFailed(RedeployFailedRequestsCheck visitors) throws Exception {
         if (visitors.before().isEmpty()) {
             terminal.say("no proxy of this node counts the requests for " + name
                     + ", so Outrider cannot tell whether any failed");
             return false;
         }
-        Optional<Traffic> failed = ProgressMessage.during(terminal, "watching the first requests for errors", () -> {
+        Optional<Traffic> failed = ProgressSpinner.during(terminal, "watching the first requests for errors", () -> {
             Thread.sleep(options.throughTraefik() ? TRAEFIK_COUNTS : HAPROXY_COUNTS);
             return visitors.failed();
         });

@@ -2,11 +2,11 @@ package org.bolabaden.outrider.cli.change;
 
 import java.util.List;
 import org.bolabaden.outrider.apply.render.OutputUpdater;
-import org.bolabaden.outrider.apply.render.Preview;
+import org.bolabaden.outrider.apply.render.RenderPreview;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.offline.OfflinePlan;
-import org.bolabaden.outrider.cli.terminal.ProgressMessage;
+import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
             "Writes the proxies' files now, if they pass validation, and reloads the proxies.",
             "The running sidecar knows which backends are up; without one, all count as healthy."
         })
-public final class RenderCommand extends JsonCommand {
+public final class RenderCommand extends JsonOutputBaseCommand {
     @Option(names = "--dry-run", description = "Print the files, and write nothing")
     private boolean dryRun;
 
@@ -50,20 +50,20 @@ public final class RenderCommand extends JsonCommand {
             return preview(terminal);
         }
         SidecarClient sidecar = sidecar();
-        ReloadPrinter printer = new ReloadPrinter(terminal, json(), true);
+        ReloadResultPrinter printer = new ReloadResultPrinter(terminal, json(), true);
         String path = "/api/v1/reload?fetch=false&force=" + force + "&overwrite=" + overwrite + "&allow_shrink="
                 + allowShrink;
         try {
             return printer.print(
-                    ProgressMessage.during(terminal, "the sidecar renders and reloads", () -> sidecar.reload(path)),
+                    ProgressSpinner.during(terminal, "the sidecar renders and reloads", () -> sidecar.reload(path)),
                     sidecar);
         } catch (SidecarClient.NotRunningException notRunning) {
-            return printer.print(ProgressMessage.during(terminal, "rendering, checking and reloading", this::delivery));
+            return printer.print(ProgressSpinner.during(terminal, "rendering, checking and reloading", this::delivery));
         }
     }
 
     private int preview(Terminal terminal) throws Exception {
-        List<Preview> previews = ProgressMessage.during(terminal, "rendering and checking", () -> {
+        List<RenderPreview> previews = ProgressSpinner.during(terminal, "rendering and checking", () -> {
             OfflinePlan offline = OfflinePlan.load(files());
             offline.shrunk().ifPresent(line -> terminal.remark("warning: " + line));
             return offline.previews();
@@ -71,7 +71,7 @@ public final class RenderCommand extends JsonCommand {
         boolean differs =
                 diff && previews.stream().anyMatch(preview -> !preview.diff().isEmpty());
         int exit =
-                tell(PreviewPrinter.json(previews, diff), !differs, to -> new PreviewPrinter(to, diff).print(previews));
+                tell(RenderPreviewPrinter.json(previews, diff), !differs, to -> new RenderPreviewPrinter(to, diff).print(previews));
         return previews.stream().allMatch(preview -> preview.problems().isEmpty()) ? exit : BAD_USAGE;
     }
 

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.fleet.docker.UnreadyContainer;
  * @param docker empty if the command talks to a Docker on another host
  * @param words the name that the user gave, followed by the arguments of the command
  */
-record ReplacedContainers(Optional<DockerApi> docker, RedeployTarget target, List<String> words) {
+record ReplacedContainers(Optional<DockerApi> docker, RedeployAffectedBackends target, List<String> words) {
     private static final String UNIX = "unix://";
 
     /**

@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.List;
 import org.bolabaden.outrider.apply.render.OutputUpdater;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.offline.LoadedConfiguration;
 import org.bolabaden.outrider.cli.offline.OfflinePlan;
-import org.bolabaden.outrider.cli.offline.SidecarOptions;
-import org.bolabaden.outrider.cli.terminal.ProgressMessage;
+import org.bolabaden.outrider.cli.offline.RunningSidecarOptions;
+import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
             "Rolls back to an earlier services.yaml on this node, until services.yaml changes.",
             "The file itself is not changed."
         })
-public final class RollbackCommand extends JsonCommand {
+public final class RollbackCommand extends JsonOutputBaseCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "N",
@@ -45,7 +45,7 @@ public final class RollbackCommand extends JsonCommand {
     @Override
     public Integer call() throws Exception {
         Terminal terminal = terminal();
-        ConfigurationDirectory files = SidecarOptions.addedTo(files());
+        ConfigurationDirectory files = RunningSidecarOptions.addedTo(files());
         NodeSettings settings = files.settings();
         RegistryHistory history = new RegistryHistory(
                 files,
@@ -60,11 +60,11 @@ public final class RollbackCommand extends JsonCommand {
         }
         // After a rollback the registry is meant to differ from services.yaml, so the command fails only if a rendered
         // file did not take effect.
-        ReloadPrinter printer = new ReloadPrinter(terminal, json(), false);
+        ReloadResultPrinter printer = new ReloadResultPrinter(terminal, json(), false);
         try {
             SidecarClient sidecar = new SidecarClient(settings);
             return printer.print(
-                    ProgressMessage.during(
+                    ProgressSpinner.during(
                             terminal, "the sidecar reloads", () -> sidecar.reload("/api/v1/reload?fetch=false")),
                     sidecar);
         } catch (SidecarClient.NotRunningException notRunning) {
@@ -74,7 +74,7 @@ public final class RollbackCommand extends JsonCommand {
                             new IllegalStateException("the version chosen for the rollback is no longer in state_dir"))
                     .registry();
             OfflinePlan offline = OfflinePlan.of(new LoadedConfiguration(settings, pinned));
-            return printer.print(ProgressMessage.during(
+            return printer.print(ProgressSpinner.during(
                     terminal, "rendering, checking and reloading", () -> offline.delivery(OutputUpdater.Mode.NORMAL)));
         }
     }

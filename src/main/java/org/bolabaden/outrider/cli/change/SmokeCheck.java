@@ -23,7 +23,7 @@ final class SmokeCheck {
     private Optional<String> fault = Optional.empty();
 
     /** Asks the old container first, to learn of which sites an answer can be expected. */
-    SmokeCheck(SidecarClient sidecar, RedeployTarget target) {
+    SmokeCheck(SidecarClient sidecar, RedeployAffectedBackends target) {
         this.sidecar = sidecar;
         sites = target.services().stream()
                 .filter(service -> service.section().equals("http"))

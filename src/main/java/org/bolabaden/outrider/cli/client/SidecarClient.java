@@ -211,10 +211,10 @@ public final class SidecarClient {
     }
 
     private ByteConnection tcp(Request request, Map<String, String> headers) throws IOException {
-        TcpConnection connection;
+        SidecarTcpConnection connection;
         try {
-            connection = TcpConnection.open(settings, TIMEOUT_MS, request.timeoutMillis());
-        } catch (TcpConnection.UnusableTlsException ours) {
+            connection = SidecarTcpConnection.open(settings, TIMEOUT_MS, request.timeoutMillis());
+        } catch (SidecarTcpConnection.UnusableTlsException ours) {
             throw ours;
         } catch (IOException unreachable) {
             throw new NotRunningException(settings.api().listen(), unreachable);
@@ -241,7 +241,7 @@ public final class SidecarClient {
                 : settings.api().readTokenFile();
     }
 
-    private String token(Path file, TcpConnection connection) throws IOException {
+    private String token(Path file, SidecarTcpConnection connection) throws IOException {
         String token;
         try {
             token = SecretFile.line(file, LONGEST_TOKEN).strip();

@@ -8,7 +8,7 @@ import java.util.concurrent.Callable;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.load.FileKind;
+import org.bolabaden.outrider.config.registry.load.ConfigFileKind;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -43,7 +43,7 @@ public abstract class BaseCommand implements Callable<Integer> {
     /** Returns the configuration directory. {@code --config} may also name one of the files that Outrider looks for in it. */
     public Path directory() {
         Path given = configOption();
-        if (FileKind.named(given).isPresent() && !Files.isDirectory(given)) {
+        if (ConfigFileKind.named(given).isPresent() && !Files.isDirectory(given)) {
             return given.toAbsolutePath().resolveSibling("").normalize();
         }
         if (Files.exists(given) && !Files.isDirectory(given)) {

@@ -37,7 +37,7 @@ public final class Demo {
      * @param once whether the demo ends after the tour
      */
     public record Options(
-            @Nullable Path directory, int seconds, @Nullable DemoProxy proxy, boolean once) {}
+            @Nullable Path directory, int seconds, @Nullable DemoProxyKind proxy, boolean once) {}
 
     /** How the demo has ended. It has printed the reason. */
     public enum Outcome {
@@ -60,7 +60,7 @@ public final class Demo {
         Path directory = (wanted == null ? ScratchDirectory.create("outrider-demo-") : Files.createDirectories(wanted))
                 .toAbsolutePath();
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> end(directory)));
-        DemoPrograms programs = DemoPrograms.find();
+        InstalledPrograms programs = InstalledPrograms.find();
         List<DemoNode> nodes = DemoNode.three(directory);
         Optional<DemoFleet> fleet = fleet(programs, directory, nodes);
         Optional<DemoRedis> redis = programs.whyNoRedis().isEmpty()
@@ -78,23 +78,23 @@ public final class Demo {
         return show(RunningDemo.start(fleet.get(), redis, processes), programs, directory);
     }
 
-    private Optional<DemoFleet> fleet(DemoPrograms programs, Path directory, List<DemoNode> nodes) {
-        if (options.proxy() != DemoProxy.haproxy) {
+    private Optional<DemoFleet> fleet(InstalledPrograms programs, Path directory, List<DemoNode> nodes) {
+        if (options.proxy() != DemoProxyKind.haproxy) {
             if (programs.traefik().isPresent()) {
                 return Optional.of(new TraefikFleet(programs.traefik().get(), programs.haproxy(), directory, nodes));
             }
-            out.print("demo: " + DemoPrograms.NO_TRAEFIK);
+            out.print("demo: " + InstalledPrograms.NO_TRAEFIK);
         }
-        if (options.proxy() == DemoProxy.traefik) {
+        if (options.proxy() == DemoProxyKind.traefik) {
             return Optional.empty();
         }
         if (programs.haproxy().isEmpty()) {
-            out.print("demo: " + DemoPrograms.NO_HAPROXY + ", so the nodes have no proxy: install the package haproxy");
+            out.print("demo: " + InstalledPrograms.NO_HAPROXY + ", so the nodes have no proxy: install the package haproxy");
         }
         return programs.haproxy().map(haproxy -> new HaproxyFleet(haproxy, directory, nodes));
     }
 
-    private Outcome show(RunningDemo demo, DemoPrograms programs, Path directory)
+    private Outcome show(RunningDemo demo, InstalledPrograms programs, Path directory)
             throws IOException, InterruptedException {
         Deadline end = Deadline.after(
                 options.seconds() == 0 ? ChronoUnit.FOREVER.getDuration() : Duration.ofSeconds(options.seconds()));

@@ -98,7 +98,7 @@ record DemoNode(int number, Path directory) {
     }
 
     DemoProcesses.Job outrider() {
-        return daemon("outrider", SelfLaunchCommand.with("run", "--config", directory.toString()));
+        return daemon("outrider", SelfLaunchCommandLine.with("run", "--config", directory.toString()));
     }
 
     DemoProcesses.Job daemon(String what, List<String> command) {
@@ -109,7 +109,7 @@ record DemoNode(int number, Path directory) {
     DemoProcesses.Job backend(String what, String address, int port) {
         return server(
                 what,
-                SelfLaunchCommand.with(
+                SelfLaunchCommandLine.with(
                         "demo-backend",
                         "--address=" + address,
                         "--port=" + port,

@@ -63,7 +63,7 @@ final class DemoRedisClient {
     private List<String> ask(DemoNode node, int port, String commands) {
         String request = "AUTH " + password + "\r\n" + commands + "\r\nQUIT\r\n";
         // A Sentinel does not know QUIT, and HAProxy takes a half-closed connection for one that was given up.
-        return DemoRequests.exchange(new Endpoint(node.address(), port), request, port == DemoRedis.SENTINEL_PORT)
+        return DemoRequestSender.exchange(new Endpoint(node.address(), port), request, port == DemoRedis.SENTINEL_PORT)
                 .lines()
                 .skip(1)
                 .toList();

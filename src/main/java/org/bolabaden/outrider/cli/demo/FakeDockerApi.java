@@ -98,7 +98,7 @@ final class FakeDockerApi {
         container.labels().forEach(json.putObject("Config").putObject("Labels")::put);
         ObjectNode network = json.putObject("NetworkSettings");
         network.putObject("Networks").putObject("bridge").put("IPAddress", container.address());
-        network.putObject("Ports").putNull(DemoContainers.PORT + "/tcp");
+        network.putObject("Ports").putNull(SimulatedContainers.PORT + "/tcp");
         return json;
     }
 }

@@ -9,12 +9,12 @@ import java.util.Optional;
 record HaproxyFleet(Path haproxy, Path directory, List<DemoNode> nodes) implements DemoFleet {
     @Override
     public List<Integer> ports() {
-        return List.of(DemoNode.EDGE_PORT, HaproxyFiles.ECHO_PORT);
+        return List.of(DemoNode.EDGE_PORT, HaproxyDemoConfigWriter.ECHO_PORT);
     }
 
     @Override
     public void start(DemoProcesses processes, Optional<DemoRedis> redis) throws IOException {
-        HaproxyFiles.write(directory, nodes, redis);
+        HaproxyDemoConfigWriter.write(directory, nodes, redis);
         for (DemoNode node : nodes) {
             for (DemoService service : DemoService.on(node)) {
                 processes.start(node.backend(service.name(), node.address(), service.port()));

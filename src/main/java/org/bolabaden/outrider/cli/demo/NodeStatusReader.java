@@ -93,7 +93,7 @@ record NodeStatusReader(DemoNode node) {
     }
 
     private String get(String path) {
-        DemoResponse answer = DemoRequests.get(node.api(), node.api().toString(), path);
+        DemoResponse answer = DemoRequestSender.get(node.api(), node.api().toString(), path);
         return answer.served() ? answer.text() : "[]";
     }
 }

@@ -38,7 +38,7 @@ record RunningDemo(DemoFleet fleet, Optional<DemoRedisClient> redis, DemoProcess
     DemoResponse ask(DemoNode via, String name) {
         return redis.isPresent() && name.equals(DemoRedis.NAME)
                 ? redis.get().write(via)
-                : DemoRequests.visit(via, name);
+                : DemoRequestSender.visit(via, name);
     }
 
     RespondingNodeTable answers() {

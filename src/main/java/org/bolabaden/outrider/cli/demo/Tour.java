@@ -38,7 +38,7 @@ final class Tour {
     }
 
     /** Runs the steps that these programs allow. Returns false at the first one that fails. What it has killed stays dead. */
-    boolean run(DemoPrograms programs) throws IOException {
+    boolean run(InstalledPrograms programs) throws IOException {
         out.print("Clients ask every node, and never retry. Weights, events and metrics are read from "
                 + witness.node().name() + ".");
         out.print("Its metrics are at http://" + witness.node().api() + "/metrics");

@@ -14,21 +14,21 @@ record TraefikFleet(Path traefik, Optional<Path> haproxy, Path directory, List<D
     @Override
     public List<Integer> ports() {
         return List.of(
-                DemoNode.EDGE_PORT, TraefikFiles.TRAEFIK_API_PORT, TraefikFiles.HAPROXY_PORT, TraefikFiles.HOP_PORT);
+                DemoNode.EDGE_PORT, TraefikDemoConfigWriter.TRAEFIK_API_PORT, TraefikDemoConfigWriter.HAPROXY_PORT, TraefikDemoConfigWriter.HOP_PORT);
     }
 
     @Override
     public void start(DemoProcesses processes, Optional<DemoRedis> redis) throws IOException {
-        TraefikFiles.writeRegistry(directory, nodes, redis);
+        TraefikDemoConfigWriter.writeRegistry(directory, nodes, redis);
         for (DemoNode node : nodes) {
-            TraefikFiles.writeLabels(node);
-            TraefikFiles.writeWatcher(node, nodes, haproxy.isPresent());
+            TraefikDemoConfigWriter.writeLabels(node);
+            TraefikDemoConfigWriter.writeWatcher(node, nodes, haproxy.isPresent());
             if (haproxy.isPresent()) {
-                processes.start(node.daemon("haproxy", TraefikFiles.writeHaproxy(node, haproxy.get())));
+                processes.start(node.daemon("haproxy", TraefikDemoConfigWriter.writeHaproxy(node, haproxy.get())));
             }
             FakeDockerApi docker = new FakeDockerApi(node.address());
-            new DemoContainers(node, processes, docker).start();
-            Path config = TraefikFiles.writeTraefik(node, docker.endpoint());
+            new SimulatedContainers(node, processes, docker).start();
+            Path config = TraefikDemoConfigWriter.writeTraefik(node, docker.endpoint());
             processes.start(node.daemon("traefik", List.of(traefik.toString(), "--configFile=" + config)));
             processes.start(node.outrider());
         }
@@ -52,7 +52,7 @@ record TraefikFleet(Path traefik, Optional<Path> haproxy, Path directory, List<D
 
     @Override
     public String siteJob() {
-        return DemoContainers.job("demo");
+        return SimulatedContainers.job("demo");
     }
 
     @Override
@@ -62,6 +62,6 @@ record TraefikFleet(Path traefik, Optional<Path> haproxy, Path directory, List<D
 
     @Override
     public List<String> hosts() {
-        return LabelFiles.hosts(nodes);
+        return ContainerLabelFileReader.hosts(nodes);
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.cli.client.Json;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.DrainText;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
             "A site that is drained by its name shows a maintenance page.",
             "Exit code 1 if sessions are still open when --wait times out; the drain stays in force."
         })
-public final class DrainCommand extends JsonCommand {
+public final class DrainCommand extends JsonOutputBaseCommand {
     @Mixin
     private DrainTargetOption target = new DrainTargetOption();
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "events",
         description = "Prints the recent events of this node: as text on a terminal, otherwise as JSON lines.")
-public final class EventsCommand extends JsonCommand {
+public final class EventsCommand extends JsonOutputBaseCommand {
     private static final int USUAL = 200;
     private static final int ALL = 1_000;
 

@@ -11,29 +11,29 @@ import java.util.Objects;
 import java.util.Optional;
 import org.bolabaden.outrider.cli.client.Json;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.cli.command.JsonCommand;
-import org.bolabaden.outrider.cli.offline.DrainSourceForCommands;
-import org.bolabaden.outrider.cli.offline.HealthSource;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
+import org.bolabaden.outrider.cli.offline.CurrentDrainsLoader;
+import org.bolabaden.outrider.cli.offline.BackendHealthSnapshot;
 import org.bolabaden.outrider.cli.offline.LoadedConfiguration;
 import org.bolabaden.outrider.cli.offline.OneShotHealthCheck;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.cli.text.ContainerAccessText;
-import org.bolabaden.outrider.cli.text.PrimaryText;
-import org.bolabaden.outrider.cli.text.RequestPathText;
-import org.bolabaden.outrider.cli.text.RouteText;
+import org.bolabaden.outrider.cli.text.ContainerConnectionHint;
+import org.bolabaden.outrider.cli.text.RedisPrimaryText;
+import org.bolabaden.outrider.cli.text.RequestTraceText;
+import org.bolabaden.outrider.cli.text.DiscoveredRouteText;
 import org.bolabaden.outrider.cli.text.StatusTable;
-import org.bolabaden.outrider.config.registry.HostClaim;
+import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.health.drain.TargetParser;
+import org.bolabaden.outrider.health.drain.DrainTargetParser;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
-import org.bolabaden.outrider.health.verdicts.Thresholds;
+import org.bolabaden.outrider.health.verdicts.RiseFallThresholds;
 import org.bolabaden.outrider.plan.EffectiveBackends;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.report.api.json.CopyDetails;
+import org.bolabaden.outrider.report.api.json.BackendTrafficDetails;
 import org.bolabaden.outrider.report.api.json.NameJson;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
 import org.bolabaden.outrider.report.api.json.StatusJson;
@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code outrider explain HOST} shows which backends serve a host name or service, and the steps that a visitor takes. */
 @Command(name = "explain", description = "Shows which backends serve a host name or service on this node, and why.")
-public final class ExplainCommand extends JsonCommand {
+public final class ExplainCommand extends JsonOutputBaseCommand {
     @Parameters(arity = "1", paramLabel = "HOST", description = "A service, or a host name with or without a path")
     private String host = "";
 
@@ -59,14 +59,14 @@ public final class ExplainCommand extends JsonCommand {
             steps = steps(sidecar);
             if (steps.filter(name -> name.service().isEmpty()).isPresent()) {
                 NameJson unserved = steps.get();
-                return tell(unserved, false, terminal -> RequestPathText.print(terminal, unserved));
+                return tell(unserved, false, terminal -> RequestTraceText.print(terminal, unserved));
             }
             response = sidecar.get("/api/v1/services/" + SidecarClient.encode(host));
         } catch (SidecarClient.NotRunningException notRunning) {
             LoadedConfiguration configured = LoadedConfiguration.load(files(), terminal()::remark);
-            Service found = HostClaim.find(configured.registry().services().values(), host)
+            Service found = HostPathRoute.find(configured.registry().services().values(), host)
                     .orElseThrow(
-                            () -> new IOException(TargetParser.noService(host, configured.registry()), notRunning));
+                            () -> new IOException(DrainTargetParser.noService(host, configured.registry()), notRunning));
             terminal().remark("no sidecar runs here, so each backend is checked once now:");
             response = Json.tree(checkNow(configured, found, terminal().err()));
         }
@@ -80,7 +80,7 @@ public final class ExplainCommand extends JsonCommand {
         return tell(response, !service.serving().isEmpty(), terminal -> {
             StatusTable.printIsolation(terminal, cut);
             print(terminal, service);
-            visit.ifPresent(name -> RequestPathText.print(terminal, name));
+            visit.ifPresent(name -> RequestTraceText.print(terminal, name));
         });
     }
 
@@ -100,14 +100,14 @@ public final class ExplainCommand extends JsonCommand {
         Map<BackendId, BackendHealth> health = new HashMap<>();
         Map<BackendId, BackendVerdict> verdicts = new HashMap<>();
         OneShotHealthCheck.check(configured, service.backends(), err).forEach((backend, result) -> {
-            BackendHealth judged = BackendHealth.unverified(now).after(result, now, new Thresholds(1, 1));
+            BackendHealth judged = BackendHealth.unverified(now).after(result, now, new RiseFallThresholds(1, 1));
             health.put(backend.id(), judged);
             verdicts.put(backend.id(), judged.verdict());
         });
         Registry all = configured.registry();
         Registry alone = new Registry(all.version(), all.nodes(), Map.of(service.name(), service), false);
-        Plan plan = HealthSource.plan(
-                configured.settings(), alone, verdicts, DrainSourceForCommands.kept(configured.settings()));
+        Plan plan = BackendHealthSnapshot.plan(
+                configured.settings(), alone, verdicts, CurrentDrainsLoader.kept(configured.settings()));
         return ServiceJson.service(
                 Objects.requireNonNull(plan.services().get(service.name())),
                 health,
@@ -115,7 +115,7 @@ public final class ExplainCommand extends JsonCommand {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                CopyDetails.Source.NOTHING);
+                BackendTrafficDetails.Source.NOTHING);
     }
 
     private static void print(Terminal terminal, ServiceJson.Service service) {
@@ -123,7 +123,7 @@ public final class ExplainCommand extends JsonCommand {
         out.println(terminal.strong(service.name())
                 + (service.serving().isEmpty() ? terminal.bad(StatusTable.down(service)) : " is served by"));
         StatusTable.printNotes(terminal, service.panic(), service.muted());
-        service.discovered().ifPresent(route -> out.println(terminal.faint("  " + RouteText.origin(route))));
+        service.discovered().ifPresent(route -> out.println(terminal.faint("  " + DiscoveredRouteText.origin(route))));
         for (ServiceJson.Backend backend : service.backends()) {
             String line = "%s %-40s %-6s weight %3d  on %s: %s"
                     .formatted(
@@ -147,10 +147,10 @@ public final class ExplainCommand extends JsonCommand {
                     .flatMap(ServiceJson.LastCheck::said)
                     .ifPresent(said -> out.println(terminal.faint("    its last check said: " + said)));
         }
-        PrimaryText.explain(terminal, service);
+        RedisPrimaryText.explain(terminal, service);
         service.fromContainers().ifPresent(access -> {
             out.println(terminal.strong("From a container on any node:"));
-            ContainerAccessText.print(terminal, access);
+            ContainerConnectionHint.print(terminal, access);
         });
     }
 

@@ -14,42 +14,42 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.desired.CheckAdvice;
+import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckSuggestions;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.apply.haproxy.socket.SocketAccess;
-import org.bolabaden.outrider.apply.render.Preview;
+import org.bolabaden.outrider.apply.haproxy.socket.SocketAccessTracker;
+import org.bolabaden.outrider.apply.render.RenderPreview;
 import org.bolabaden.outrider.apply.render.check.MissingPrograms;
 import org.bolabaden.outrider.apply.render.model.BasicAuthFile;
-import org.bolabaden.outrider.apply.render.model.RateLimitAdvice;
+import org.bolabaden.outrider.apply.render.model.RateLimitWarnings;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.GettingStartedHint;
-import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.command.UnsafeProxyReleases;
-import org.bolabaden.outrider.cli.offline.HealthSource;
+import org.bolabaden.outrider.cli.offline.BackendHealthSnapshot;
 import org.bolabaden.outrider.cli.offline.OfflinePlan;
-import org.bolabaden.outrider.cli.offline.SidecarOptions;
+import org.bolabaden.outrider.cli.offline.RunningSidecarOptions;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.load.FileKind;
+import org.bolabaden.outrider.config.registry.load.ConfigFileKind;
 import org.bolabaden.outrider.config.registry.load.advice.ConfigurationWarnings;
-import org.bolabaden.outrider.config.registry.load.advice.IgnoredRegistryWarning;
-import org.bolabaden.outrider.config.registry.load.advice.ListenAdvice;
-import org.bolabaden.outrider.config.registry.load.advice.NodeAdvice;
-import org.bolabaden.outrider.config.registry.load.advice.SocketAdvice;
+import org.bolabaden.outrider.config.registry.load.advice.IgnoredServicesFileWarning;
+import org.bolabaden.outrider.config.registry.load.advice.ApiListenAddressWarning;
+import org.bolabaden.outrider.config.registry.load.advice.NodeNameWarnings;
+import org.bolabaden.outrider.config.registry.load.advice.MissingHaproxySocketWarning;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
-import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.replicas.RedisPools;
+import org.bolabaden.outrider.health.replicas.RedisPoolHeuristics;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.sidecar.ProxyOutputs;
+import org.bolabaden.outrider.sidecar.ProxyConfigUpdaterFactory;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -60,7 +60,7 @@ import picocli.CommandLine.Parameters;
  * standard error after {@code warning:}, and changes neither the exit code nor the JSON.
  */
 @Command(name = "lint", description = "Validates the configuration files and prints every error and warning.")
-public final class LintCommand extends JsonCommand {
+public final class LintCommand extends JsonOutputBaseCommand {
     private static final Pattern PLACE = Pattern.compile("([^:]+):([0-9]{1,9})(?::([0-9]{1,9}))?: (.*)");
     private static final Duration HAPROXY_DEADLINE = Duration.ofMillis(500);
 
@@ -73,8 +73,8 @@ public final class LintCommand extends JsonCommand {
     @Override
     public Integer call() throws Exception {
         Path where = given != null ? given : configOption();
-        ConfigurationDirectory named = LintTarget.of(where, configOption());
-        ConfigurationDirectory files = where.equals(configOption()) ? SidecarOptions.addedTo(named) : named;
+        ConfigurationDirectory named = LintPathResolver.of(where, configOption());
+        ConfigurationDirectory files = where.equals(configOption()) ? RunningSidecarOptions.addedTo(named) : named;
         List<Registry> read = new ArrayList<>();
         List<ConfigurationError> errors = new ArrayList<>(files.lint(read::add));
         if (errors.isEmpty()) {
@@ -91,7 +91,7 @@ public final class LintCommand extends JsonCommand {
                 .put("message", error.message()));
         tell(rows, errors.isEmpty(), terminal -> {
             errors.forEach(terminal::remark);
-            if (where.equals(configOption()) && FileKind.named(where).isEmpty() && files.isEmpty()) {
+            if (where.equals(configOption()) && ConfigFileKind.named(where).isEmpty() && files.isEmpty()) {
                 terminal.remark("outrider: " + GettingStartedHint.text(where));
             }
             if (errors.isEmpty()) {
@@ -111,7 +111,7 @@ public final class LintCommand extends JsonCommand {
         NodeSettings settings = files.settings();
         // When only a services.yaml is checked, the node's settings are unknown.
         List<String> lines = Files.isDirectory(where) || where.equals(files.watcherFile())
-                ? ListenAdvice.of(settings, registry).stream().toList()
+                ? ApiListenAddressWarning.of(settings, registry).stream().toList()
                 : List.of();
         if (settings.discovery().isEmpty()) {
             warn(lines);
@@ -128,7 +128,7 @@ public final class LintCommand extends JsonCommand {
         NodeSettings settings = files.settings();
         if (fetched.isEmpty()) {
             boolean pulled =
-                    files.distribution().flatMap(DistributionSettings::git).isPresent();
+                    files.distribution().flatMap(RegistryDistributionSettings::git).isPresent();
             warn(List.of("services.yaml is not checked: "
                     + (pulled
                             ? "no commit was fetched from the git repository yet; 'outrider run' fetches it"
@@ -148,34 +148,34 @@ public final class LintCommand extends JsonCommand {
                         .stream()
                         .toList());
         warn(ConfigurationWarnings.of(settings, registry));
-        warn(SocketAdvice.of(settings, registry).stream().toList());
-        warn(NodeAdvice.of(settings, registry));
-        warn(RedisPools.warnings(registry));
-        warn(IgnoredRegistryWarning.of(settings).stream().toList());
+        warn(MissingHaproxySocketWarning.of(settings, registry).stream().toList());
+        warn(NodeNameWarnings.of(settings, registry));
+        warn(RedisPoolHeuristics.warnings(registry));
+        warn(IgnoredServicesFileWarning.of(settings).stream().toList());
         warn(BasicAuthFile.faultsOf(registry.services().values(), settings));
         Optional<ActualState> haproxy = runningHaproxy(settings);
         warn(socketWarnings(settings, haproxy));
-        warn(haproxy.map(actual -> CheckAdvice.of(actual, registry.services().values()))
+        warn(haproxy.map(actual -> HealthCheckSuggestions.of(actual, registry.services().values()))
                 .orElse(List.of()));
         warn(PermissionAudit.lines(where, files, settings, registry));
         warn(PasswordlessSentinelCheck.lines(registry));
         warn(PublicTcpPortCheck.lines(settings, registry));
-        warn(SecretAdvice.lines(settings, registry));
+        warn(SecretFileLintCheck.lines(settings, registry));
         warn(files.conflicts().stream()
                 .map(copy -> copy + " is a conflict copy and is not read: two nodes changed the same file;"
                         + " merge them, then delete the copy")
                 .toList());
-        Plan plan = HealthSource.of(registry, Optional.empty()).plan(settings, registry, Drains.NONE);
+        Plan plan = BackendHealthSnapshot.of(registry, Optional.empty()).plan(settings, registry, Drains.NONE);
         LiveRouterPlanner traefik = LiveRouterPlanner.asked(settings);
         Function<Template, TemplateModel> models = TemplateModelBuilder.of(settings, registry.version(), plan, traefik);
         warn(traefik.notes());
         templates.stream()
                 .filter(template -> template.kind().equals("builtin:traefik-http"))
                 .findFirst()
-                .ifPresent(template -> warn(RateLimitAdvice.of(models.apply(template))));
+                .ifPresent(template -> warn(RateLimitWarnings.of(models.apply(template))));
         warn(discoveryAdvice(settings));
         warn(releaseWarnings(haproxy, traefik));
-        List<Preview> previews = ProxyOutputs.forLint(settings, traefik).preview(templates, models);
+        List<RenderPreview> previews = ProxyConfigUpdaterFactory.forLint(settings, traefik).preview(templates, models);
         previews.forEach(preview -> warn(preview.held().stream().toList()));
         warn(previews.stream()
                 .flatMap(
@@ -222,7 +222,7 @@ public final class LintCommand extends JsonCommand {
             return List.of();
         }
         Optional<String> level = haproxy.flatMap(actual ->
-                SocketAccess.levelWarning(new RuntimeSocket(socket.get(), HAPROXY_DEADLINE), actual.worker()));
+                SocketAccessTracker.levelWarning(new RuntimeSocket(socket.get(), HAPROXY_DEADLINE), actual.worker()));
         return level.map(List::of).orElseGet(() -> socketCauses(settings, socket.get()));
     }
 

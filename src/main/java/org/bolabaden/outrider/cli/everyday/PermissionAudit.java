@@ -11,15 +11,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.load.advice.AccessAdvice;
-import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
+import org.bolabaden.outrider.config.registry.load.advice.InsecureAccessWarnings;
+import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.secret.Permissions;
 import org.bolabaden.outrider.support.secret.UntrustedWriters;
 
 /**
- * Checks this machine for files, sockets and listeners that are open to too many users. {@link AccessAdvice} has the
+ * Checks this machine for files, sockets and listeners that are open to too many users. {@link InsecureAccessWarnings} has the
  * rules.
  */
 final class PermissionAudit {
@@ -40,10 +40,10 @@ final class PermissionAudit {
             read.removeIf(Files::notExists);
             read.add(where);
             lines.addAll(
-                    AccessAdvice.of(settings, registry, files.distribution().orElse(DistributionSettings.NONE)));
-            lines.addAll(AccessAdvice.ofFiles(settings, registry, read, path -> writers(path, trusted)));
+                    InsecureAccessWarnings.of(settings, registry, files.distribution().orElse(RegistryDistributionSettings.NONE)));
+            lines.addAll(InsecureAccessWarnings.ofFiles(settings, registry, read, path -> writers(path, trusted)));
         }
-        lines.addAll(AccessAdvice.ofSockets(
+        lines.addAll(InsecureAccessWarnings.ofSockets(
                 settings,
                 socket -> UntrustedWriters.isForEverybody(Permissions.of(socket), Permissions.above(socket))));
         return lines;

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.cli.everyday;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.dns.PublicAddress;
+import org.bolabaden.outrider.apply.dns.PublicAddressClassifier;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -31,7 +31,7 @@ final class PublicTcpPortCheck {
             return expectsPrivatePorts(settings, registry) ? Optional.of("is not set") : Optional.empty();
         }
         return bound.addresses().stream()
-                .filter(address -> address.isAnyLocalAddress() || PublicAddress.isPublic(address))
+                .filter(address -> address.isAnyLocalAddress() || PublicAddressClassifier.isPublic(address))
                 .findFirst()
                 .map(address -> address.isAnyLocalAddress()
                         ? "covers all addresses"

@@ -67,7 +67,7 @@ public final class RunCommand extends BaseCommand {
                         .isEmpty()) {
             throw new IllegalStateException(GettingStartedHint.text(directory()));
         }
-        StateLock lock = StateLock.take(settings.stateDir());
+        StateDirectoryLock lock = StateDirectoryLock.take(settings.stateDir());
         try {
             return endingCleanly(errors, stopRequested -> run(files, settings, signals, stopRequested));
         } finally {

@@ -8,12 +8,12 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.cli.client.Json;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.inspect.IncidentsCommand;
 import org.bolabaden.outrider.cli.terminal.FullScreen;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.StatusTable;
-import org.bolabaden.outrider.cli.text.VerdictText;
+import org.bolabaden.outrider.cli.text.OverallStatusText;
 import org.bolabaden.outrider.report.api.json.OverviewJson;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
 import org.bolabaden.outrider.report.api.json.StatusJson;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "status",
         description = "Shows the health of all services as this node sees it, with each problem and its fix.")
-public final class StatusCommand extends JsonCommand {
+public final class StatusCommand extends JsonOutputBaseCommand {
     private static final long REFRESH_MS = 1_000;
 
     @Parameters(
@@ -112,11 +112,11 @@ public final class StatusCommand extends JsonCommand {
                 .filter(own -> !own.causes().isEmpty());
         return tell(one, !one.serving().isEmpty() && hitBy.isEmpty(), wrapping(terminal -> {
             StatusTable.printIsolation(terminal, status.isolation());
-            hitBy.ifPresent(own -> VerdictText.printCauses(terminal, own, Integer.MAX_VALUE));
+            hitBy.ifPresent(own -> OverallStatusText.printCauses(terminal, own, Integer.MAX_VALUE));
             new StatusTable(status, List.of(one)).printServices(terminal);
             terminal.say("");
-            uptime.stream().limit(1).map(VerdictText::uptime).forEach(terminal::say);
-            VerdictText.printIncidents(terminal, incidents);
+            uptime.stream().limit(1).map(OverallStatusText::uptime).forEach(terminal::say);
+            OverallStatusText.printIncidents(terminal, incidents);
         }));
     }
 

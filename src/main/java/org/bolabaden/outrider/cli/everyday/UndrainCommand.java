@@ -1,13 +1,13 @@
 package org.bolabaden.outrider.cli.everyday;
 
 import java.util.Map;
-import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code outrider undrain TARGET} ends a drain, so that the target gets new sessions again. */
 @Command(name = "undrain", description = "Ends a drain: the node, service or backend gets new sessions again.")
-public final class UndrainCommand extends JsonCommand {
+public final class UndrainCommand extends JsonOutputBaseCommand {
     @Mixin
     private DrainTargetOption target = new DrainTargetOption();
 

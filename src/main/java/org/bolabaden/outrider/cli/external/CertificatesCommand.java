@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.time.Instant;
 import org.bolabaden.outrider.cli.client.Json;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.report.api.json.CertificatesJson;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
         name = "certificates",
         description =
                 "Lists the certificates of the fleet and of this node's proxy. Exit code 1 if one is missing, has expired or has another problem.")
-public final class CertificatesCommand extends JsonCommand {
+public final class CertificatesCommand extends JsonOutputBaseCommand {
     private static final String PATH = "/api/v1/certificates";
 
     @Option(

@@ -6,11 +6,11 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
 import org.bolabaden.outrider.apply.dns.RecordSetPlan;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
-import org.bolabaden.outrider.apply.dns.update.ZonePreview;
+import org.bolabaden.outrider.apply.dns.update.ZoneChangePreview;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.cli.command.JsonCommand;
-import org.bolabaden.outrider.cli.offline.DrainSourceForCommands;
-import org.bolabaden.outrider.cli.terminal.ProgressMessage;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
+import org.bolabaden.outrider.cli.offline.CurrentDrainsLoader;
+import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Command;
             "Shows what would change in the DNS zone, and why. Changes nothing.",
             "Exit code 1 if a record needs a change."
         })
-final class DnsPlanCommand extends JsonCommand {
+final class DnsPlanCommand extends JsonOutputBaseCommand {
     @Override
     public Integer call() throws Exception {
         ConfigurationDirectory files = files();
@@ -37,9 +37,9 @@ final class DnsPlanCommand extends JsonCommand {
                 .orElseThrow(() -> new IllegalArgumentException(
                         "watcher.yaml has no 'dns:' section, so this node manages no DNS records"));
         boolean drained = isDrained(files, settings);
-        DnsStatus status = ProgressMessage.during(terminal(), "reading the zone", () -> {
+        DnsStatus status = ProgressSpinner.during(terminal(), "reading the zone", () -> {
             try (CommandVertx vertx = new CommandVertx()) {
-                return ZonePreview.of(
+                return ZoneChangePreview.of(
                         dns,
                         settings.node().value(),
                         drained,
@@ -54,7 +54,7 @@ final class DnsPlanCommand extends JsonCommand {
     /** Returns whether this node is drained according to the saved drains. Unreadable files count as not drained. */
     private static boolean isDrained(ConfigurationDirectory files, NodeSettings settings) {
         try {
-            Drains drains = DrainSourceForCommands.kept(settings);
+            Drains drains = CurrentDrainsLoader.kept(settings);
             Registry registry = drains.isEmpty() ? Registry.EMPTY : files.registry(settings);
             return drains.ofNode(name -> registry.isSelf(name, settings.node()));
         } catch (IOException | ConfigurationException unreadable) {

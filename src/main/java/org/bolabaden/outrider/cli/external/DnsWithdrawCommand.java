@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.cli.external;
 
 import java.util.List;
-import org.bolabaden.outrider.apply.dns.Change;
+import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 import org.bolabaden.outrider.apply.dns.update.RemovedNodeCleanup;
 import org.bolabaden.outrider.cli.command.BaseCommand;
@@ -43,8 +43,8 @@ final class DnsWithdrawCommand extends BaseCommand {
         return left.isEmpty() ? FINE : UNHEALTHY;
     }
 
-    private void tell(Change change) {
-        if (change instanceof Change.Delete) {
+    private void tell(ZoneChange change) {
+        if (change instanceof ZoneChange.Delete) {
             terminal().say(change.words());
         }
     }

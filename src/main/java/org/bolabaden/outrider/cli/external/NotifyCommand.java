@@ -8,13 +8,13 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.cli.command.JsonCommand;
-import org.bolabaden.outrider.cli.terminal.ProgressMessage;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
+import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.report.notify.Message;
 import org.bolabaden.outrider.report.notify.send.MessageSender;
-import org.bolabaden.outrider.report.notify.send.Outcome;
+import org.bolabaden.outrider.report.notify.send.DeliveryOutcome;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "notify",
         description = "Lists the alert receivers. With --test, sends each a test message and prints the responses.")
-public final class NotifyCommand extends JsonCommand {
+public final class NotifyCommand extends JsonOutputBaseCommand {
     @Parameters(arity = "0..1", paramLabel = "RECEIVER", description = "Only this receiver")
     private @Nullable String name;
 
@@ -70,34 +70,34 @@ public final class NotifyCommand extends JsonCommand {
     }
 
     /** Sends the test messages one at a time, so that a user who watches a phone can tell which receiver delivered. */
-    private Map<NotificationReceiver, Outcome> deliver(NodeSettings settings, List<NotificationReceiver> receivers)
+    private Map<NotificationReceiver, DeliveryOutcome> deliver(NodeSettings settings, List<NotificationReceiver> receivers)
             throws Exception {
         try (CommandVertx vertx = new CommandVertx()) {
             MessageSender sender = new MessageSender(vertx.vertx());
-            Map<NotificationReceiver, Outcome> outcomes = new LinkedHashMap<>();
+            Map<NotificationReceiver, DeliveryOutcome> outcomes = new LinkedHashMap<>();
             for (NotificationReceiver receiver : receivers) {
                 Message message = Message.test(settings.node().value(), Instant.now());
                 outcomes.put(
                         receiver,
-                        ProgressMessage.during(terminal(), receiver.name(), () -> sender.deliver(message, receiver)));
+                        ProgressSpinner.during(terminal(), receiver.name(), () -> sender.deliver(message, receiver)));
             }
             return outcomes;
         }
     }
 
-    private int report(Map<NotificationReceiver, Outcome> outcomes) {
+    private int report(Map<NotificationReceiver, DeliveryOutcome> outcomes) {
         ArrayNode rows = JsonNodeFactory.instance.arrayNode();
         outcomes.forEach((receiver, outcome) -> row(rows, receiver)
-                .put("delivered", outcome instanceof Outcome.Delivered)
+                .put("delivered", outcome instanceof DeliveryOutcome.Delivered)
                 .put("answer", outcome.words()));
-        boolean all = outcomes.values().stream().allMatch(Outcome.Delivered.class::isInstance);
+        boolean all = outcomes.values().stream().allMatch(DeliveryOutcome.Delivered.class::isInstance);
         return tell(
                 rows,
                 all,
                 terminal -> outcomes.forEach((receiver, outcome) -> terminal.out()
                         .printf(
                                 "%s %s (%s): %s%n",
-                                outcome instanceof Outcome.Delivered ? terminal.good("✔") : terminal.bad("✘"),
+                                outcome instanceof DeliveryOutcome.Delivered ? terminal.good("✔") : terminal.bad("✘"),
                                 receiver.name(),
                                 receiver.target().kind(),
                                 outcome.words())));

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.support.observe.TextFileDecoder;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -116,7 +116,7 @@ public record ImportSources(
             return yaml(file, mistakes);
         }
         try {
-            return Optional.of(FileAdapter.toml(text));
+            return Optional.of(FileConfigParser.toml(text));
         } catch (JsonProcessingException broken) {
             mistakes.add(
                     new SourcePosition(
@@ -139,7 +139,7 @@ public record ImportSources(
         try {
             if (new YamlReader(own, key -> true).read(file).isPresent()) {
                 return Optional.of(
-                        FileAdapter.yaml(TextFileDecoder.of(file.bytes()).text()));
+                        FileConfigParser.yaml(TextFileDecoder.of(file.bytes()).text()));
             }
         } catch (YamlEngineException duplicateKey) {
             own.add(SourcePosition.startOf(file.path()), "has a key twice, expected a file that Traefik reads");

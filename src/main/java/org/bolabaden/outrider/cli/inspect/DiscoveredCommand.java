@@ -5,10 +5,10 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Objects;
 import org.bolabaden.outrider.cli.client.Json;
-import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.cli.text.ContainerAccessText;
-import org.bolabaden.outrider.cli.text.RouteText;
+import org.bolabaden.outrider.cli.text.ContainerConnectionHint;
+import org.bolabaden.outrider.cli.text.DiscoveredRouteText;
 import org.bolabaden.outrider.report.api.json.DiscoveredJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
         name = "discovered",
         description = "Lists the routes found in container labels, and why some are local"
                 + " only. Exit code 1 if this node's Traefik API is unreachable.")
-public final class DiscoveredCommand extends JsonCommand {
+public final class DiscoveredCommand extends JsonOutputBaseCommand {
     @Option(
             names = "--diff",
             description = "Show where services.yaml and containers' labels differ; exit code 1 if they do")
@@ -31,7 +31,7 @@ public final class DiscoveredCommand extends JsonCommand {
     public Integer call() throws Exception {
         JsonNode response = sidecar().get("/api/v1/discovered");
         DiscoveredJson.Discovered all = Json.read(response, DiscoveredJson.Discovered.class);
-        DiscoveredDifferences differences = new DiscoveredDifferences(all);
+        LabelsVersusYamlDiff differences = new LabelsVersusYamlDiff(all);
         boolean well = all.fault().isEmpty() && !(diff && !differences.isNone());
         return tell(response, well, terminal -> {
             if (!all.on()) {
@@ -53,7 +53,7 @@ public final class DiscoveredCommand extends JsonCommand {
         PrintWriter out = terminal.out();
         all.routes()
                 .forEach(route -> out.printf(
-                        "%s  %s%n", terminal.strong("%-36s".formatted(route.service())), RouteText.origin(route)));
+                        "%s  %s%n", terminal.strong("%-36s".formatted(route.service())), DiscoveredRouteText.origin(route)));
         // A sidecar of an earlier release reports neither passthrough routes nor ports.
         List<DiscoveredJson.Passed> passed = Objects.requireNonNullElse(all.passed(), List.of());
         List<DiscoveredJson.Port> ports = Objects.requireNonNullElse(all.ports(), List.of());
@@ -107,7 +107,7 @@ public final class DiscoveredCommand extends JsonCommand {
                             port.labelled() ? "outrider.tcp" : "services.yaml",
                             port.copies().map(word -> ", " + word).orElse(""),
                             port.publicPort() ? ", public at port " + port.port() : "");
-            ContainerAccessText.print(terminal, port.fromContainers());
+            ContainerConnectionHint.print(terminal, port.fromContainers());
         }
     }
 

@@ -3,14 +3,14 @@ package org.bolabaden.outrider.cli.inspect;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import org.bolabaden.outrider.cli.client.Json;
-import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.text.DrainText;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
 import picocli.CommandLine.Command;
 
 /** {@code outrider drains} lists the drains and the sessions that their targets still have. */
 @Command(name = "drains", description = "Lists what is drained, and how many sessions are left.")
-public final class DrainsCommand extends JsonCommand {
+public final class DrainsCommand extends JsonOutputBaseCommand {
     @Override
     public Integer call() throws Exception {
         JsonNode response = sidecar().get("/api/v1/drains");

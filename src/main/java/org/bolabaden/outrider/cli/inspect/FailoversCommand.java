@@ -2,8 +2,8 @@ package org.bolabaden.outrider.cli.inspect;
 
 import java.util.List;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.cli.command.JsonCommand;
-import org.bolabaden.outrider.cli.text.PrimaryText;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
+import org.bolabaden.outrider.cli.text.RedisPrimaryText;
 import org.bolabaden.outrider.report.api.json.PrimaryJson;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code outrider failovers} shows the steps of the latest failovers of Redis primaries. */
 @Command(name = "failovers", description = "Lists the last failovers of Redis primaries, with the time of each step.")
-public final class FailoversCommand extends JsonCommand {
+public final class FailoversCommand extends JsonOutputBaseCommand {
     @Parameters(arity = "0..1", paramLabel = "SERVICE", description = "Only this service")
     private @Nullable String service;
 
@@ -28,7 +28,7 @@ public final class FailoversCommand extends JsonCommand {
         return tell(all, true, terminal -> {
             all.forEach(failover -> {
                 terminal.say(terminal.strong(failover.service()));
-                PrimaryText.timeline(terminal, failover);
+                RedisPrimaryText.timeline(terminal, failover);
             });
             if (all.isEmpty()) {
                 terminal.say("no primary has changed yet");

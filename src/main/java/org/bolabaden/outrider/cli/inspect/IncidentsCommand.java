@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.cli.command.JsonCommand;
-import org.bolabaden.outrider.cli.text.VerdictText;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
+import org.bolabaden.outrider.cli.text.OverallStatusText;
 import org.bolabaden.outrider.report.api.HistoryResource;
 import org.bolabaden.outrider.report.history.Incident;
 import org.bolabaden.outrider.report.history.Uptime;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code outrider incidents} lists what went wrong, when, and for how long. */
 @Command(name = "incidents", description = "Lists incidents with their duration, ongoing ones first.")
-public final class IncidentsCommand extends JsonCommand {
+public final class IncidentsCommand extends JsonOutputBaseCommand {
     @Parameters(arity = "0..1", paramLabel = "SERVICE|NODE", description = "Only this service or node, with its uptime")
     private @Nullable String about;
 
@@ -33,8 +33,8 @@ public final class IncidentsCommand extends JsonCommand {
         List<Incident> incidents = sidecar.list("/api/v1/incidents?limit=" + limit + only, Incident.class);
         List<Uptime> uptime = about == null ? List.of() : uptime(sidecar, about);
         return tell(incidents, true, terminal -> {
-            uptime.forEach(one -> terminal.say(VerdictText.uptime(one)));
-            VerdictText.printIncidents(terminal, incidents);
+            uptime.forEach(one -> terminal.say(OverallStatusText.uptime(one)));
+            OverallStatusText.printIncidents(terminal, incidents);
         });
     }
 

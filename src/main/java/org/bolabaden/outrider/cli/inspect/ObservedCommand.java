@@ -4,7 +4,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import org.bolabaden.outrider.apply.haproxy.traffic.Observation;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.report.history.ObservationReport;
 import org.bolabaden.outrider.report.history.ObservationReport.ObservationGroup;
@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 
 /** {@code outrider observed} prints the report of a trial with {@code --observe}. */
 @Command(name = "observed", description = "Reports the benefits and risks found by a dry run ('run --observe').")
-public final class ObservedCommand extends JsonCommand {
+public final class ObservedCommand extends JsonOutputBaseCommand {
     @Option(
             names = "--since",
             paramLabel = "TIME",

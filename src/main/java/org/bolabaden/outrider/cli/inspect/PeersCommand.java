@@ -5,14 +5,14 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.cli.client.Json;
-import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.report.api.json.PeerJson;
 import picocli.CommandLine.Command;
 
 /** {@code outrider peers} lists the sidecars of the other nodes. */
 @Command(name = "peers", description = "Lists the sidecars of the other nodes. Exit code 1 if one is unreachable.")
-public final class PeersCommand extends JsonCommand {
+public final class PeersCommand extends JsonOutputBaseCommand {
     @Override
     public Integer call() throws Exception {
         JsonNode response = sidecar().get("/api/v1/peers");

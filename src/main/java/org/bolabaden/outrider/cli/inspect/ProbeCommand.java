@@ -9,23 +9,23 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.offline.LoadedConfiguration;
 import org.bolabaden.outrider.cli.offline.OneShotHealthCheck;
-import org.bolabaden.outrider.cli.terminal.ProgressMessage;
+import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.standby.RoleChecks;
+import org.bolabaden.outrider.health.standby.RoleCheckRecognizer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code outrider probe SERVICE} checks the backends of a service once, now. */
 @Command(name = "probe", description = "Runs a service's health checks once, and prints timings and failure reasons.")
-public final class ProbeCommand extends JsonCommand {
+public final class ProbeCommand extends JsonOutputBaseCommand {
     @Parameters(
             arity = "1",
             paramLabel = "SERVICE|BACKEND",
@@ -46,7 +46,7 @@ public final class ProbeCommand extends JsonCommand {
             throw new IOException("no service or backend '" + target + "'; services: "
                     + registry.services().keySet());
         }
-        Map<Backend, ProbeResult> results = new LinkedHashMap<>(ProgressMessage.during(
+        Map<Backend, ProbeResult> results = new LinkedHashMap<>(ProgressSpinner.during(
                 terminal(),
                 "checking",
                 () -> OneShotHealthCheck.check(configured, backends, terminal().err())));
@@ -60,7 +60,7 @@ public final class ProbeCommand extends JsonCommand {
 
     private static boolean isStandby(Registry registry, Backend backend, Map<Backend, ProbeResult> results) {
         Service service = registry.service(backend.id().service()).orElseThrow();
-        return RoleChecks.showsStandby(service, backend, Objects.requireNonNull(results.get(backend)))
+        return RoleCheckRecognizer.showsStandby(service, backend, Objects.requireNonNull(results.get(backend)))
                 && service.backends().stream()
                         .flatMap(other -> Stream.ofNullable(results.get(other)))
                         .anyMatch(ProbeResult::passed);

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.cli.command.JsonCommand;
-import org.bolabaden.outrider.cli.offline.DrainSourceForCommands;
-import org.bolabaden.outrider.cli.offline.HealthSource;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
+import org.bolabaden.outrider.cli.offline.CurrentDrainsLoader;
+import org.bolabaden.outrider.cli.offline.BackendHealthSnapshot;
 import org.bolabaden.outrider.cli.offline.LoadedConfiguration;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.StatusTable;
@@ -27,7 +27,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.drain.TargetParser;
+import org.bolabaden.outrider.health.drain.DrainTargetParser;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
         name = "simulate",
         description =
                 "Shows which backends would serve each service on this node if others were down. Changes nothing.")
-public final class SimulateCommand extends JsonCommand {
+public final class SimulateCommand extends JsonOutputBaseCommand {
     @Option(
             names = "--down",
             required = true,
@@ -64,12 +64,12 @@ public final class SimulateCommand extends JsonCommand {
             dead.addAll(find(registry, target.strip()));
         }
         SidecarClient sidecar = new SidecarClient(configured.settings());
-        HealthSource known = HealthSource.ask(sidecar, registry);
-        Drains drains = DrainSourceForCommands.ask(sidecar, configured.settings());
+        BackendHealthSnapshot known = BackendHealthSnapshot.ask(sidecar, registry);
+        Drains drains = CurrentDrainsLoader.ask(sidecar, configured.settings());
         Map<BackendId, BackendVerdict> verdicts = new HashMap<>(known.verdicts());
-        dead.forEach(id -> verdicts.put(id, HealthSource.verdict(BackendVerdict.Status.DOWN, "simulated as down")));
+        dead.forEach(id -> verdicts.put(id, BackendHealthSnapshot.verdict(BackendVerdict.Status.DOWN, "simulated as down")));
         Plan now = known.plan(configured.settings(), registry, drains);
-        Plan then = HealthSource.plan(configured.settings(), withOpenTurns(registry), verdicts, drains);
+        Plan then = BackendHealthSnapshot.plan(configured.settings(), withOpenTurns(registry), verdicts, drains);
         if (!json() && !known.fromSidecar()) {
             terminal().remark("no sidecar runs here, so all other backends count as healthy");
         }
@@ -103,13 +103,13 @@ public final class SimulateCommand extends JsonCommand {
     }
 
     private static List<BackendId> find(Registry registry, String text) throws IOException {
-        return switch (new TargetParser(registry, Optional.empty()).find(text)) {
-            case TargetParser.Found found ->
+        return switch (new DrainTargetParser(registry, Optional.empty()).find(text)) {
+            case DrainTargetParser.Found found ->
                 found.target() instanceof DrainTarget.OfNode of
                         ? on(of.node(), registry)
                         : found.target().among(registry);
-            case TargetParser.Ambiguous both -> on(new NodeName(text), registry);
-            case TargetParser.Unknown unknown -> throw new IOException(unknown.message());
+            case DrainTargetParser.Ambiguous both -> on(new NodeName(text), registry);
+            case DrainTargetParser.Unknown unknown -> throw new IOException(unknown.message());
         };
     }
 

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.config.registry.Node;
-import org.bolabaden.outrider.config.registry.edit.AddressChange;
+import org.bolabaden.outrider.config.registry.edit.NodeAddressEdit;
 import org.bolabaden.outrider.config.registry.edit.NodeReferences;
 import org.bolabaden.outrider.config.registry.edit.RegistryEdit;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -35,7 +35,7 @@ final class NodeEnterCommand extends BaseCommand {
         RegistryEdit edit = new RegistryEdit(files());
         Node present = edit.before().nodes().get(node.name());
         if (move && present != null && present.address().isPresent()) {
-            AddressChange change = new AddressChange(present.address().get(), address);
+            NodeAddressEdit change = new NodeAddressEdit(present.address().get(), address);
             edit.change((file, text) -> change.in(text));
         }
         if (present == null) {

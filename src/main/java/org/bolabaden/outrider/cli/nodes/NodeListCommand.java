@@ -3,14 +3,14 @@ package org.bolabaden.outrider.cli.nodes;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.Collection;
-import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import picocli.CommandLine.Command;
 
 /** {@code outrider node list}: the scripts of helm-free-deploy read its two columns. */
 @Command(name = "list", description = "Prints the name and the private address of each node in services.yaml.")
-final class NodeListCommand extends JsonCommand {
+final class NodeListCommand extends JsonOutputBaseCommand {
     @Override
     public Integer call() throws Exception {
         ConfigurationDirectory files = files();

@@ -47,7 +47,7 @@ abstract class SettingsFilesCommand extends BaseCommand {
 
         private static void rewrite(Path copy, NodeSettingsRewriter translation) throws IOException {
             for (Map.Entry<String, String> file :
-                    SettingsFiles.read(copy).texts().entrySet()) {
+                    NodeSettingsSnapshot.read(copy).texts().entrySet()) {
                 String text = translation.of(file.getKey(), file.getValue());
                 if (!text.equals(file.getValue())) {
                     Files.writeString(copy.resolve(file.getKey()), text);
@@ -78,9 +78,9 @@ abstract class SettingsFilesCommand extends BaseCommand {
         @Override
         public Integer call() throws IOException {
             Terminal terminal = terminal();
-            SettingsFiles present = SettingsFiles.read(directory.resolve("present"));
-            SettingsFiles merged = SettingsFiles.read(directory.resolve("merged"));
-            SettingsFiles next = SettingsFiles.read(directory.resolve("next"));
+            NodeSettingsSnapshot present = NodeSettingsSnapshot.read(directory.resolve("present"));
+            NodeSettingsSnapshot merged = NodeSettingsSnapshot.read(directory.resolve("merged"));
+            NodeSettingsSnapshot next = NodeSettingsSnapshot.read(directory.resolve("next"));
             for (String step : Files.readAllLines(directory.resolve("plan"))) {
                 String[] words = step.split(" ", 2);
                 terminal.say("    " + step);

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.config.registry.edit.AddressChange;
+import org.bolabaden.outrider.config.registry.edit.NodeAddressEdit;
 import org.bolabaden.outrider.config.registry.edit.DnsAddressEdit;
 import org.bolabaden.outrider.config.registry.edit.NormalizedYaml;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -59,7 +59,7 @@ abstract class YamlFilterCommand extends BaseCommand {
 
         @Override
         String filter(String file) {
-            return new AddressChange(from, to).in(file);
+            return new NodeAddressEdit(from, to).in(file);
         }
     }
 

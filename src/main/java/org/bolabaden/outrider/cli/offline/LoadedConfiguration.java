@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.routing.OfflineRouting;
+import org.bolabaden.outrider.fleet.routing.RoutingFromSavedState;
 
 /**
  * The whole configuration, as a command loads it.
@@ -26,7 +26,7 @@ public record LoadedConfiguration(NodeSettings settings, Registry registry) {
      */
     public static LoadedConfiguration load(ConfigurationDirectory given, Consumer<String> remark)
             throws ConfigurationException {
-        ConfigurationDirectory files = SidecarOptions.addedTo(given);
+        ConfigurationDirectory files = RunningSidecarOptions.addedTo(given);
         NodeSettings settings = files.settings();
         try {
             return new LoadedConfiguration(settings, files.registry(settings))
@@ -58,6 +58,6 @@ public record LoadedConfiguration(NodeSettings settings, Registry registry) {
 
     /** Returns this configuration with the services added that the sidecar last discovered in container labels. */
     public LoadedConfiguration discovered() {
-        return new LoadedConfiguration(settings, OfflineRouting.added(settings, registry));
+        return new LoadedConfiguration(settings, RoutingFromSavedState.added(settings, registry));
     }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.apply.render.OutputUpdater;
-import org.bolabaden.outrider.apply.render.Preview;
+import org.bolabaden.outrider.apply.render.RenderPreview;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
@@ -18,9 +18,9 @@ import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.routing.OfflineRouting;
+import org.bolabaden.outrider.fleet.routing.RoutingFromSavedState;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.sidecar.ProxyOutputs;
+import org.bolabaden.outrider.sidecar.ProxyConfigUpdaterFactory;
 import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
@@ -61,7 +61,7 @@ public record OfflinePlan(
                 ? Optional.empty()
                 : history.newest(settings)
                         .flatMap(last -> MassRemovalGuard.suspect(
-                                last.registry(), registry, () -> OfflineRouting.count(settings, registry)))
+                                last.registry(), registry, () -> RoutingFromSavedState.count(settings, registry)))
                         .map(loss -> "services.yaml would lose " + loss
                                 + ", so the sidecar does not apply it; if that is intended, run 'outrider render"
                                 + " --allow-shrink', or set 'allow_shrink: true' in services.yaml");
@@ -85,11 +85,11 @@ public record OfflinePlan(
 
     private static OfflinePlan of(LoadedConfiguration configured, Optional<String> shrunk) throws IOException {
         SidecarClient sidecar = new SidecarClient(configured.settings());
-        HealthSource known = HealthSource.ask(sidecar, configured.registry());
+        BackendHealthSnapshot known = BackendHealthSnapshot.ask(sidecar, configured.registry());
         Plan plan = known.plan(
                 configured.settings(),
                 configured.registry(),
-                DrainSourceForCommands.ask(sidecar, configured.settings()));
+                CurrentDrainsLoader.ask(sidecar, configured.settings()));
         LiveRouterPlanner traefik = LiveRouterPlanner.asked(configured.settings());
         return new OfflinePlan(
                 configured,
@@ -99,13 +99,13 @@ public record OfflinePlan(
                 traefik);
     }
 
-    public List<Preview> previews() {
-        return ProxyOutputs.outputs(configured.settings(), QUIET, traefik)
+    public List<RenderPreview> previews() {
+        return ProxyConfigUpdaterFactory.outputs(configured.settings(), QUIET, traefik)
                 .preview(configured.settings().templates(), models);
     }
 
     public Delivery delivery(OutputUpdater.Mode mode) {
-        return new Delivery(this, ProxyOutputs.outputs(configured.settings(), QUIET, traefik), mode);
+        return new Delivery(this, ProxyConfigUpdaterFactory.outputs(configured.settings(), QUIET, traefik), mode);
     }
 
     /** Writes the output files in rounds, for a command that runs without a sidecar. */

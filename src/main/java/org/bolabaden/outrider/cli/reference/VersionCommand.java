@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.cli.reference;
 
 import java.util.Map;
-import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.support.observe.Version;
 import org.bolabaden.outrider.support.process.NativeImageDetector;
 import picocli.CommandLine.Command;
@@ -9,7 +9,7 @@ import picocli.CommandLine.IVersionProvider;
 
 /** {@code outrider version} prints the version and the runtime. */
 @Command(name = "version", description = "Prints the version, and whether it runs natively or on Java.")
-public final class VersionCommand extends JsonCommand {
+public final class VersionCommand extends JsonOutputBaseCommand {
     @Override
     public Integer call() {
         return tell(Map.of("version", Version.number(), "runtime", runtime()), true, terminal -> terminal.say(text()));

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli.start;
 import java.nio.file.Path;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.demo.Demo;
-import org.bolabaden.outrider.cli.demo.DemoProxy;
+import org.bolabaden.outrider.cli.demo.DemoProxyKind;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -24,7 +24,7 @@ public final class DemoCommand extends BaseCommand {
             names = "--proxy",
             paramLabel = "PROXY",
             description = "${COMPLETION-CANDIDATES} (default: traefik if it is on the PATH)")
-    private @Nullable DemoProxy proxy;
+    private @Nullable DemoProxyKind proxy;
 
     @Option(names = "--once", description = "Stop after the tour, with exit code 1 if a step failed")
     private boolean once;

@@ -7,17 +7,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.cli.command.BaseCommand;
-import org.bolabaden.outrider.cli.importing.Import;
+import org.bolabaden.outrider.cli.importing.ServiceImporter;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult;
 import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
-import org.bolabaden.outrider.cli.importing.traefik.RunningRouters;
+import org.bolabaden.outrider.cli.importing.traefik.RunningTraefikConfig;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.fleet.docker.DockerApi;
-import org.bolabaden.outrider.fleet.docker.compose.ComposeProgram;
+import org.bolabaden.outrider.fleet.docker.compose.ComposeConfigRunner;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -62,14 +62,14 @@ public final class ImportCommand extends BaseCommand {
         // Without this property, a JVM prints a warning when Netty uses sun.misc.Unsafe. SidecarClient sets it too.
         System.setProperty("io.netty.noUnsafe", "true");
         NodeSettings settings = files().settings();
-        RunningRouters routers =
-                traefik == null ? RunningRouters.NONE : RunningRouters.read(TraefikApi.at(traefik)::list);
-        Import reader = new Import(node == null ? settings.node().value() : node, routers);
+        RunningTraefikConfig routers =
+                traefik == null ? RunningTraefikConfig.NONE : RunningTraefikConfig.read(TraefikApi.at(traefik)::list);
+        ServiceImporter reader = new ServiceImporter(node == null ? settings.node().value() : node, routers);
         List<SourceFile> sources = sources();
         List<ImportResult> findings = files.isEmpty()
                 ? reader.ofContainers(new DockerApi(docker).containers())
-                : reader.ofFiles(sources, System.getenv(), ComposeProgram.INSTALLED);
-        terminal().print(Import.heading(sources) + ServicesYamlWriter.of(findings, existing(settings)));
+                : reader.ofFiles(sources, System.getenv(), ComposeConfigRunner.INSTALLED);
+        terminal().print(ServiceImporter.heading(sources) + ServicesYamlWriter.of(findings, existing(settings)));
         terminal().out().flush();
         return FINE;
     }

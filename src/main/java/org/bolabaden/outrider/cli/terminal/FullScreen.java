@@ -78,7 +78,7 @@ public final class FullScreen implements AutoCloseable {
         for (int i = 0; i < Math.min(lines.size(), size.lines()); i++) {
             text.append(i == 0 ? "" : "\r\n")
                     .append(lines.get(i))
-                    .append(terminal.codes().of(ControlCodes.REST_OF_LINE));
+                    .append(terminal.codes().of(TrustedAnsiCodes.REST_OF_LINE));
         }
         write(text.append(terminal.codes().of(REST_OF_SCREEN)).toString());
     }

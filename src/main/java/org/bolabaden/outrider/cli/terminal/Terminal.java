@@ -21,9 +21,9 @@ import picocli.CommandLine.Model.CommandSpec;
  * @param codes the control sequences for the terminal
  */
 public record Terminal(
-        PrintWriter out, PrintWriter err, boolean people, boolean errPeople, boolean colours, ControlCodes codes) {
+        PrintWriter out, PrintWriter err, boolean people, boolean errPeople, boolean colours, TrustedAnsiCodes codes) {
     public Terminal(PrintWriter out, PrintWriter err, boolean people, boolean errPeople, boolean colours) {
-        this(out, err, people, errPeople, colours, ControlCodes.PLAIN);
+        this(out, err, people, errPeople, colours, TrustedAnsiCodes.PLAIN);
     }
 
     public static Terminal of(CommandSpec spec) {
@@ -35,7 +35,7 @@ public record Terminal(
                 people,
                 isTerminal(2),
                 people && !noColour(),
-                out instanceof CommandOutput ours ? ours.codes() : ControlCodes.PLAIN);
+                out instanceof SanitizedCommandOutput ours ? ours.codes() : TrustedAnsiCodes.PLAIN);
     }
 
     /**
@@ -45,7 +45,7 @@ public record Terminal(
         return new Terminal(err, err, errPeople, errPeople, errPeople && !noColour(), codes);
     }
 
-    /** Returns a terminal for colouring text that is printed past {@link CommandOutput}. The text must have no hidden characters. */
+    /** Returns a terminal for colouring text that is printed past {@link SanitizedCommandOutput}. The text must have no hidden characters. */
     public Terminal withPlainCodes() {
         return new Terminal(out, err, people, errPeople, colours);
     }
@@ -90,7 +90,7 @@ public record Terminal(
 
     /** Prints the content of a file. Hidden characters are escaped only if the output is a terminal. */
     public void print(String content) {
-        if (!people && out instanceof CommandOutput ours) {
+        if (!people && out instanceof SanitizedCommandOutput ours) {
             ours.exactly(content);
         } else {
             out.print(content);
@@ -99,7 +99,7 @@ public record Terminal(
 
     /** Returns the control sequence that erases the current line and moves to its start. */
     public String anew() {
-        return "\r" + codes.of(ControlCodes.REST_OF_LINE);
+        return "\r" + codes.of(TrustedAnsiCodes.REST_OF_LINE);
     }
 
     public String good(String text) {

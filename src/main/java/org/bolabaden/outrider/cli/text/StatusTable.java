@@ -63,7 +63,7 @@ public final class StatusTable {
     /** Leaves out the notes on names that are not verified, since those have not failed. */
     public void printFailed(Terminal terminal) {
         printWithoutNotes(terminal);
-        status.overview().ifPresent(overview -> VerdictText.printNotes(terminal, overview, false));
+        status.overview().ifPresent(overview -> OverallStatusText.printNotes(terminal, overview, false));
     }
 
     private void printWithoutNotes(Terminal terminal) {
@@ -76,7 +76,7 @@ public final class StatusTable {
 
     /** Prints the notes of the overview, which stand apart from the verdict. */
     public void printNotes(Terminal terminal) {
-        status.overview().ifPresent(overview -> VerdictText.printNotes(terminal, overview, true));
+        status.overview().ifPresent(overview -> OverallStatusText.printNotes(terminal, overview, true));
     }
 
     public void printServices(Terminal terminal) {
@@ -90,7 +90,7 @@ public final class StatusTable {
 
     /** Prints the overall verdict, the state of the node, and at most the given number of causes. */
     public void printHead(Terminal terminal, int causes) {
-        status.overview().ifPresent(overview -> VerdictText.printHeadline(terminal, overview));
+        status.overview().ifPresent(overview -> OverallStatusText.printHeadline(terminal, overview));
         PrintWriter out = terminal.out();
         StatusJson.RegistryStatus registry = status.registry();
         out.printf(
@@ -117,7 +117,7 @@ public final class StatusTable {
                 .forEach(output -> output.reason().ifPresent(note -> out.println(output.output() + ": " + note)));
         status.overview()
                 .ifPresentOrElse(
-                        overview -> VerdictText.printCauses(terminal, overview, causes),
+                        overview -> OverallStatusText.printCauses(terminal, overview, causes),
                         () -> terminal.remark(
                                 "an earlier release of Outrider runs, which does not report causes: restart it, or"
                                         + " see 'outrider status --json'"));
@@ -159,8 +159,8 @@ public final class StatusTable {
         terminal.say((service.serving().isEmpty() ? terminal.bad(name + down(service)) : terminal.strong(name))
                 + traffic(service));
         printNotes(terminal, service.panic(), service.muted());
-        service.discovered().ifPresent(route -> terminal.say(terminal.faint("  " + RouteText.origin(route))));
-        PrimaryText.summary(terminal, service);
+        service.discovered().ifPresent(route -> terminal.say(terminal.faint("  " + DiscoveredRouteText.origin(route))));
+        RedisPrimaryText.summary(terminal, service);
         service.backends().forEach(backend -> {
             boolean unseen = status.isolation().isPresent() && !backend.local();
             String line = row.formatted(
@@ -204,7 +204,7 @@ public final class StatusTable {
         return (backend.serving() ? "  → " : "    ")
                 + backend.backend()
                 + (backend.local() ? " (local)" : "")
-                + (PrimaryText.isPrimary(service, backend.backend()) ? " (primary)" : "");
+                + (RedisPrimaryText.isPrimary(service, backend.backend()) ? " (primary)" : "");
     }
 
     private static String traffic(Service service) {
@@ -260,7 +260,7 @@ public final class StatusTable {
     /** Returns how long the backend has had its current status. */
     public static String since(Backend backend) {
         return backend.since()
-                .map(since -> VerdictText.lasting(Duration.between(since, Instant.now())))
+                .map(since -> OverallStatusText.lasting(Duration.between(since, Instant.now())))
                 .orElse("-");
     }
 }

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.config.distribution;
 import io.micrometer.core.instrument.Tags;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.running.RegistryStage;
-import org.bolabaden.outrider.support.observe.SampledMeters;
+import org.bolabaden.outrider.config.registry.running.RegistryReloadStage;
+import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 
 /**
  * The metrics {@code outrider_registry_info{version}}, {@code outrider_distribution_fetches_total{result}} and, while a
@@ -14,7 +14,7 @@ public final class DistributionMetrics {
     private DistributionMetrics() {}
 
     /** Registers the metrics of distribution. */
-    public static void register(RegistryStage registry, DistributionStage distribution, SampledMeters meters) {
+    public static void register(RegistryReloadStage registry, GitPollingStage distribution, DynamicSeriesMeters meters) {
         meters.gauges(
                 "outrider.registry.info",
                 "1; the version of the running services.yaml is in the label, equal on nodes with equal files.",

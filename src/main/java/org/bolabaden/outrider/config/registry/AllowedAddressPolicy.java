@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.RegistryRights;
+import org.bolabaden.outrider.config.registry.settings.ServicesYamlPermissions;
 import org.bolabaden.outrider.config.registry.values.Loopback;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
@@ -17,10 +17,10 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param rights the registry's current rights
  * @param isOwn tests whether a host is a name of this node, which costs a walk through the registry
  */
-public record AllowedAddressPolicy(Supplier<RegistryRights> rights, Predicate<String> isOwn) {
+public record AllowedAddressPolicy(Supplier<ServicesYamlPermissions> rights, Predicate<String> isOwn) {
     /** The rule that allows every address. */
     public static final AllowedAddressPolicy ANY =
-            new AllowedAddressPolicy(() -> RegistryRights.EVERYTHING, host -> false);
+            new AllowedAddressPolicy(() -> ServicesYamlPermissions.EVERYTHING, host -> false);
 
     /** The message of the exception that is thrown when a name has no allowed address. */
     public static final String LOOPBACK = "leads to this node's loopback, which services.yaml may not use";
@@ -46,7 +46,7 @@ public record AllowedAddressPolicy(Supplier<RegistryRights> rights, Predicate<St
      * @throws UnknownHostException when no address is allowed, with {@link #LOOPBACK} as its message
      */
     public List<InetAddress> require(String host, List<InetAddress> found) throws UnknownHostException {
-        RegistryRights may = rights.get();
+        ServicesYamlPermissions may = rights.get();
         List<InetAddress> left = may.useLoopback() || found.stream().noneMatch(Loopback::has)
                 ? found
                 : may.mayUse(isOwn.test(host), found);

@@ -32,8 +32,8 @@ public record Backend(
         Optional<URI> url,
         UpstreamTls upstreamTls,
         Check check,
-        WireProtocol wire,
-        Optional<FollowedServer> followed) {
+        BackendProtocol wire,
+        Optional<FollowedHaproxyServer> followed) {
     /** Creates a backend that does not come from HAProxy. */
     public Backend(
             BackendId id,
@@ -44,7 +44,7 @@ public record Backend(
             Optional<URI> url,
             UpstreamTls upstreamTls,
             Check check,
-            WireProtocol wire) {
+            BackendProtocol wire) {
         this(id, node, address, local, weight, url, upstreamTls, check, wire, Optional.empty());
     }
 
@@ -58,7 +58,7 @@ public record Backend(
             Optional<URI> url,
             UpstreamTls upstreamTls,
             Check check) {
-        this(id, node, address, local, weight, url, upstreamTls, check, WireProtocol.PLAIN);
+        this(id, node, address, local, weight, url, upstreamTls, check, BackendProtocol.PLAIN);
     }
 
     /** Returns this backend with another health check. */
@@ -74,12 +74,12 @@ public record Backend(
 
     /** Returns true if a followed HAProxy has the server as a {@code backup}. */
     public boolean isBackup() {
-        return followed.filter(FollowedServer::backup).isPresent();
+        return followed.filter(FollowedHaproxyServer::backup).isPresent();
     }
 
     /** Returns true if the server is drained or in maintenance in a followed HAProxy. */
     public boolean isPaused() {
-        return followed.filter(FollowedServer::paused).isPresent();
+        return followed.filter(FollowedHaproxyServer::paused).isPresent();
     }
 
     /** Returns whether connections to the backend use TLS from the first byte. */

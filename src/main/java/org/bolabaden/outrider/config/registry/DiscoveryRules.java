@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
  * The settings in services.yaml for services that are discovered in container labels.
@@ -26,7 +26,7 @@ public record DiscoveryRules(
         Check.Schedule schedule,
         Map<String, DiscoveredHostSettings> hosts,
         Map<String, ReplicaMode> labelled,
-        CheckLabels checks) {
+        HealthCheckLabels checks) {
     /** The default rules: all names are shared, and checked on the default schedule. */
     public static final DiscoveryRules ALL =
             new DiscoveryRules(List.of(), NodeSettings.HealthChecks.DEFAULT.schedule());
@@ -45,7 +45,7 @@ public record DiscoveryRules(
             Check.Schedule schedule,
             Map<String, DiscoveredHostSettings> hosts,
             Map<String, ReplicaMode> labelled) {
-        this(names, harmless, schedule, hosts, labelled, CheckLabels.NONE);
+        this(names, harmless, schedule, hosts, labelled, HealthCheckLabels.NONE);
     }
 
     /** Creates the rules as services.yaml gives them, without what labels say. */
@@ -68,23 +68,23 @@ public record DiscoveryRules(
     }
 
     /** Returns true if services.yaml has an entry for that host. A pattern is shared only then. */
-    public boolean hasEntry(ClaimedHost host) {
+    public boolean hasEntry(HostNameOrWildcard host) {
         return hosts.containsKey(host.text());
     }
 
     /** Returns those of the hosts that lie below a pattern with an entry, sorted. They are not read if there is no such pattern. */
-    public List<ClaimedHost> belowPatterns(Stream<String> names) {
-        List<ClaimedHost> patterns = hosts.keySet().stream()
-                .map(ClaimedHost::new)
-                .filter(ClaimedHost::isPattern)
+    public List<HostNameOrWildcard> belowPatterns(Stream<String> names) {
+        List<HostNameOrWildcard> patterns = hosts.keySet().stream()
+                .map(HostNameOrWildcard::new)
+                .filter(HostNameOrWildcard::isPattern)
                 .toList();
         return patterns.isEmpty()
                 ? List.of()
                 : names.filter(name -> patterns.stream()
                                 .anyMatch(pattern ->
                                         pattern.covers(name) && !pattern.text().equals(name)))
-                        .map(ClaimedHost::new)
-                        .filter(ClaimedHost::isFull)
+                        .map(HostNameOrWildcard::new)
+                        .filter(HostNameOrWildcard::isFull)
                         .distinct()
                         .sorted()
                         .toList();

@@ -28,7 +28,7 @@ public record Registry(
         boolean allowShrink,
         DiscoveryRules discovery,
         NodeForwardingConfig forwarding,
-        Map<String, FollowedBackendOverride> entries) {
+        Map<String, HaproxyBackendOverride> entries) {
     /** The registry before the first file has been read. */
     public static final Registry EMPTY = new Registry("none", Map.of(), Map.of(), false);
 

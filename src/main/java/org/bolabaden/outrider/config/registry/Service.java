@@ -37,12 +37,12 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  */
 public record Service(
         ServiceName name,
-        Section section,
+        ServicesYamlSection section,
         List<String> aliases,
         OptionalInt port,
-        Balance balance,
+        BalanceAlgorithm balance,
         Optional<CachePolicy> cache,
-        Optional<PrimarySource> primary,
+        Optional<PrimaryDetectionMethod> primary,
         List<ServiceName> dependsOn,
         List<MaintenanceWindow> maintenance,
         List<Backend> backends,
@@ -52,7 +52,7 @@ public record Service(
         Optional<DiscoveredRoute> route,
         Site site,
         ReplicaMode copies,
-        Optional<ActiveCopy> turn,
+        Optional<ActiveReplicaChoice> turn,
         boolean namesBalance,
         Optional<Boolean> standbys) {
 
@@ -68,12 +68,12 @@ public record Service(
     /** Creates a service whose copies share the clients as its route says, if it has one. */
     public Service(
             ServiceName name,
-            Section section,
+            ServicesYamlSection section,
             List<String> aliases,
             OptionalInt port,
-            Balance balance,
+            BalanceAlgorithm balance,
             Optional<CachePolicy> cache,
-            Optional<PrimarySource> primary,
+            Optional<PrimaryDetectionMethod> primary,
             List<ServiceName> dependsOn,
             List<MaintenanceWindow> maintenance,
             List<Backend> backends,
@@ -106,13 +106,13 @@ public record Service(
 
     /** Creates a service for containers on several nodes, with nothing but their addresses. */
     public static Service ofContainers(
-            ServiceName name, Section section, OptionalInt port, List<Backend> backends, ReplicaMode copies) {
+            ServiceName name, ServicesYamlSection section, OptionalInt port, List<Backend> backends, ReplicaMode copies) {
         return ofContainers(name, section, port, backends, copies, false);
     }
 
     public static Service ofContainers(
             ServiceName name,
-            Section section,
+            ServicesYamlSection section,
             OptionalInt port,
             List<Backend> backends,
             ReplicaMode copies,
@@ -122,7 +122,7 @@ public record Service(
                 section,
                 List.of(),
                 port,
-                Balance.ROUNDROBIN,
+                BalanceAlgorithm.ROUNDROBIN,
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
@@ -142,10 +142,10 @@ public record Service(
     /** Creates the service for a backend of a followed HAProxy. Its hosts and ports are haproxy.cfg's business. */
     public static Service ofHaproxy(
             ServiceName name,
-            Section section,
-            Balance balance,
+            ServicesYamlSection section,
+            BalanceAlgorithm balance,
             List<Backend> backends,
-            FollowedBackendOverride entry,
+            HaproxyBackendOverride entry,
             Optional<Boolean> standbys) {
         return new Service(
                 name,
@@ -177,12 +177,12 @@ public record Service(
     /** Creates a service whose traffic is forwarded unchanged. */
     public Service(
             ServiceName name,
-            Section section,
+            ServicesYamlSection section,
             List<String> aliases,
             OptionalInt port,
-            Balance balance,
+            BalanceAlgorithm balance,
             Optional<CachePolicy> cache,
-            Optional<PrimarySource> primary,
+            Optional<PrimaryDetectionMethod> primary,
             List<ServiceName> dependsOn,
             List<MaintenanceWindow> maintenance,
             List<Backend> backends,
@@ -211,7 +211,7 @@ public record Service(
     /** Returns the host names and patterns that the service serves. A tcp service is matched by SNI. */
     public List<HostPattern> hosts() {
         List<String> own =
-                section == Section.HTTP && !isFollowed() && site.reach().hosts().isEmpty()
+                section == ServicesYamlSection.HTTP && !isFollowed() && site.reach().hosts().isEmpty()
                         ? List.of(name.value())
                         : site.reach().hosts();
         if (own.size() == 1 && aliases.isEmpty() && site.changes().redirects().isEmpty()) {
@@ -226,8 +226,8 @@ public record Service(
     }
 
     /** Returns the protocol that proxies and checks use with the service's backends. */
-    public WireProtocol wire() {
-        return backends.isEmpty() ? WireProtocol.PLAIN : backends.getFirst().wire();
+    public BackendProtocol wire() {
+        return backends.isEmpty() ? BackendProtocol.PLAIN : backends.getFirst().wire();
     }
 
     /** Returns this service with the given backends marked as conflicting with a port that HAProxy would listen on. */
@@ -255,7 +255,7 @@ public record Service(
     }
 
     /** Returns this service with another choice among its copies. */
-    public Service with(ReplicaMode word, Optional<ActiveCopy> chosen, List<Backend> inOrder) {
+    public Service with(ReplicaMode word, Optional<ActiveReplicaChoice> chosen, List<Backend> inOrder) {
         return new Service(
                 name,
                 section,
@@ -285,18 +285,18 @@ public record Service(
 
     /** Returns true if at most one backend may have sessions, so that those of all others are cut. */
     public boolean isExclusive() {
-        return primary.isPresent() || (section == Section.TCP && copies.takesTurns());
+        return primary.isPresent() || (section == ServicesYamlSection.TCP && copies.takesTurns());
     }
 
     /** Returns true if a node that boots has to ask the others which copy has the data. */
     public boolean isAskedAfterBoot() {
-        return turn.filter(ActiveCopy::endsAtBoot).isPresent();
+        return turn.filter(ActiveReplicaChoice::endsAtBoot).isPresent();
     }
 
     /** Returns the settings of the Redis Sentinels that name the service's primary, if it has any. */
     public Optional<SentinelSettings> sentinel() {
-        return primary.filter(PrimarySource.Sentinels.class::isInstance)
-                .map(source -> ((PrimarySource.Sentinels) source).settings());
+        return primary.filter(PrimaryDetectionMethod.Sentinels.class::isInstance)
+                .map(source -> ((PrimaryDetectionMethod.Sentinels) source).settings());
     }
 
     /**
@@ -308,7 +308,7 @@ public record Service(
                                 && own.host().text().equalsIgnoreCase(text))
                         .isPresent()
                 || (site.reach().paths().isEmpty() && aliases.stream().anyMatch(text::equalsIgnoreCase))
-                || (section == Section.HTTP
+                || (section == ServicesYamlSection.HTTP
                         && site.reach().paths().isEmpty()
                         && site.reach().hosts().stream().anyMatch(text::equalsIgnoreCase));
     }

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.config.registry;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /** A part of the sidecar that runs from its start to its stop, and follows the configuration in force. */
@@ -26,7 +26,7 @@ public interface Stage extends AutoCloseable {
     }
 
     /** Returns the heartbeats that show whether the stage's threads are alive. */
-    default Stream<Heartbeat> heartbeats() {
+    default Stream<ThreadHeartbeat> heartbeats() {
         return workers().stream().map(PeriodicWorker::heartbeat);
     }
 

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param report the peer's last report to this process; empty if it has not answered yet or has no
  *     {@code certificates:}
  */
-public record PeerCertificates(NodeName node, Contact contact, Optional<CertificateReport> report) {
+public record PeerCertificates(NodeName node, Contact contact, Optional<NodeCertificateInventory> report) {
     /** Whether the peer answers. */
     public enum Contact {
         /** The peer has not been polled often enough to tell whether it answers. */

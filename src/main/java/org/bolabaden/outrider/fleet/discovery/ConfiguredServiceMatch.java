@@ -1,18 +1,18 @@
 package org.bolabaden.outrider.fleet.discovery;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.HostClaim;
+import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.fleet.discovery.RequestRouterMatcher.Candidate;
-import org.bolabaden.outrider.fleet.discovery.services.PriorityScale;
+import org.bolabaden.outrider.fleet.discovery.services.RouterPriorityArithmetic;
 import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
 
 /** The service of services.yaml that claims a request, and whether a label gets the request first. Pure. */
 record ConfiguredServiceMatch(Service service, String host) {
 
-    static Optional<ConfiguredServiceMatch> of(Registry files, ExplainedRequest request) {
-        return HostClaim.find(files.services().values(), request.host() + request.path())
+    static Optional<ConfiguredServiceMatch> of(Registry files, RequestToExplain request) {
+        return HostPathRoute.find(files.services().values(), request.host() + request.path())
                 .map(service -> new ConfiguredServiceMatch(service, request.host()));
     }
 
@@ -25,7 +25,7 @@ record ConfiguredServiceMatch(Service service, String host) {
         boolean guarded = service.site().isGuarded()
                 || service.middlewares().filter(names -> !names.isEmpty()).isPresent();
         boolean hasPaths = !service.site().reach().paths().isEmpty();
-        if ((guarded && hasPaths) || router.priority() <= PriorityScale.PATTERNS) {
+        if ((guarded && hasPaths) || router.priority() <= RouterPriorityArithmetic.PATTERNS) {
             return false;
         }
         if (service.hosts().stream().noneMatch(name -> !name.isWild() && name.takes(host))) {

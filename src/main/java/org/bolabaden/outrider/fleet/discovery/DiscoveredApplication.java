@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 
 /**
  * The containers behind some routers of one node's Traefik: a single container, or several replicas. Several of
@@ -22,9 +22,9 @@ public record DiscoveredApplication(String name, List<String> routers, List<Stri
     private record Parts(TreeSet<String> routers, TreeSet<String> services) {}
 
     /** Returns the applications behind the routes that a node offers. Pure. */
-    public static List<DiscoveredApplication> of(NodeOffers offers, NodeName node, Registry running) {
+    public static List<DiscoveredApplication> of(NodeRouteAdvertisement offers, NodeName node, Registry running) {
         TreeMap<String, Parts> all = new TreeMap<>();
-        for (OfferedRoute route : offers.routes()) {
+        for (AdvertisedRoute route : offers.routes()) {
             running.services().values().stream()
                     .filter(service -> isServedBy(service, route, node))
                     .forEach(service -> {
@@ -40,7 +40,7 @@ public record DiscoveredApplication(String name, List<String> routers, List<Stri
         return applications;
     }
 
-    private static boolean isServedBy(Service service, OfferedRoute route, NodeName node) {
+    private static boolean isServedBy(Service service, AdvertisedRoute route, NodeName node) {
         return service.route()
                         .filter(shared -> shared.host().equals(route.host())
                                 && shared.rule().equals(route.rule()))

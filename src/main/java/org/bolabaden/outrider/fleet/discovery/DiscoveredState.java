@@ -15,22 +15,22 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.hops.HopAdvice;
-import org.bolabaden.outrider.fleet.discovery.hops.HopEvents;
-import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.ClientIpForwardingAdvice;
+import org.bolabaden.outrider.fleet.discovery.hops.ForwardingChangeEvents;
+import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
 import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
-import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.PeerEdgeAddressCheck;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.PeerTraefikUrlValidator;
 import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
-import org.bolabaden.outrider.fleet.discovery.services.EdgeCheckRateLimit;
-import org.bolabaden.outrider.fleet.discovery.services.RefusedClaims;
+import org.bolabaden.outrider.fleet.discovery.services.HealthCheckRateLimit;
+import org.bolabaden.outrider.fleet.discovery.services.RejectedHostClaimRules;
 import org.bolabaden.outrider.fleet.discovery.services.RouteEvents;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
-import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
@@ -47,9 +47,9 @@ import org.bolabaden.outrider.support.observe.Event;
  */
 public record DiscoveredState(
         Configuration files,
-        SharedServices.Input known,
-        HopSelector choices,
-        SharedServices shared,
+        DiscoveredServicesMergeResult.Input known,
+        ForwardingMethodSelector choices,
+        DiscoveredServicesMergeResult shared,
         Configuration running,
         List<DiscoveredBackend> copies,
         List<DiscoveredBackend> watched,
@@ -62,9 +62,9 @@ public record DiscoveredState(
      */
     public static DiscoveredState of(
             Configuration files,
-            SharedServices.Input known,
-            HopSelector choices,
-            SharedServices shared,
+            DiscoveredServicesMergeResult.Input known,
+            ForwardingMethodSelector choices,
+            DiscoveredServicesMergeResult shared,
             Optional<DiscoveredState> before,
             Instant now) {
         Configuration running = running(files, shared.registry(), before, now);
@@ -77,7 +77,7 @@ public record DiscoveredState(
                 running,
                 copies,
                 copies.stream().filter(DiscoveredBackend::hasDefaultCheck).toList(),
-                EdgeCheckRateLimit.of(shared.routes(), files.registry().discovery(), choices.self())
+                HealthCheckRateLimit.of(shared.routes(), files.registry().discovery(), choices.self())
                         .least());
     }
 
@@ -96,9 +96,9 @@ public record DiscoveredState(
     public static DiscoveredState ofFiles(Configuration files) {
         return of(
                 files,
-                new SharedServices.Input(Map.of(), Map.of(), KnownHops.NOTHING, "", DeadAndRenamedNodes.ALL_ALIVE),
-                HopSelector.of(files.settings(), files.registry(), Map.of(), KnownHops.NOTHING),
-                new SharedServices(List.of(), List.of(), List.of(), files.registry()),
+                new DiscoveredServicesMergeResult.Input(Map.of(), Map.of(), HopProbeSnapshot.NOTHING, "", DeadAndRenamedNodes.ALL_ALIVE),
+                ForwardingMethodSelector.of(files.settings(), files.registry(), Map.of(), HopProbeSnapshot.NOTHING),
+                new DiscoveredServicesMergeResult(List.of(), List.of(), List.of(), files.registry()),
                 Optional.empty(),
                 files.at());
     }
@@ -112,14 +112,14 @@ public record DiscoveredState(
     public Stream<Event> eventsSince(DiscoveredState before) {
         List<Event> events = new ArrayList<>(RouteEvents.between(before.shared.routes(), shared.routes()));
         AccessControlMismatch.events(before.shared.routes(), shared.routes()).forEach(events::add);
-        HopEvents.between(before.hops(), hops()).forEach(events::add);
+        ForwardingChangeEvents.between(before.hops(), hops()).forEach(events::add);
         events.addAll(RouteEvents.moved(before.shared.refused(), shared.refused()));
         return events.stream();
     }
 
     /** Returns the names whose visitors reach different containers depending on the node. */
     public Stream<Cause> causes(Instant now) {
-        return new OwnerMismatchCauses(self(), this, now).all();
+        return new InconsistentRoutingCauses(self(), this, now).all();
     }
 
     /**
@@ -128,7 +128,7 @@ public record DiscoveredState(
      * @param home the routers of this node that are not shared
      */
     public Optional<RequestDestination> taker(List<LocalOnlyRouter> home, String asked) {
-        return new RequestRouterMatcher(this, home, ExplainedRequest.of(asked)).taker();
+        return new RequestRouterMatcher(this, home, RequestToExplain.of(asked)).taker();
     }
 
     NodeName self() {
@@ -164,7 +164,7 @@ public record DiscoveredState(
             Optional<String> fault,
             Optional<TraefikForwardingAdvice> edge,
             List<String> faults) {
-        HopAdvice hops = new HopAdvice(choices);
+        ClientIpForwardingAdvice hops = new ClientIpForwardingAdvice(choices);
         Map<NodeName, Integer> offered = new TreeMap<>();
         choices.offers()
                 .forEach((node, said) -> offered.put(node, (int) said.routes().stream()
@@ -172,7 +172,7 @@ public record DiscoveredState(
                         .count()));
         List<String> refused = choices.nodes().peers().isEmpty()
                 ? List.of()
-                : new PeerEdgeAddressCheck(
+                : new PeerTraefikUrlValidator(
                                 files.settings(), files.registry(), known.hops().resolved())
                         .refusals(known.offers());
         return new DiscoveryStatus(
@@ -180,9 +180,9 @@ public record DiscoveredState(
                 Stream.of(
                                 home.stream(),
                                 hops.atHome(),
-                                new RefusedClaims(self(), shared.routes(), shared.refused())
+                                new RejectedHostClaimRules(self(), shared.routes(), shared.refused())
                                         .atHome(choices.own()
-                                                .map(NodeOffers::routes)
+                                                .map(NodeRouteAdvertisement::routes)
                                                 .orElse(List.of())))
                         .flatMap(some -> some)
                         .toList(),

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.services.UnservedRoute;
+import org.bolabaden.outrider.fleet.discovery.services.UnforwardablePeerRoute;
 
 /**
  * Discovery's status for the operator, apart from the services that it makes. Immutable.
@@ -29,7 +29,7 @@ public record DiscoveryStatus(
         Map<NodeName, Integer> offered,
         List<String> advice,
         List<NodeHop> hops,
-        List<UnservedRoute> unserved,
+        List<UnforwardablePeerRoute> unserved,
         List<String> excused,
         List<String> refused) {
 

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.discovery.offers.EntryPointSummary;
 import org.bolabaden.outrider.fleet.discovery.offers.EntryPointSummary.Port;
-import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
-import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.NameListFormatter;
@@ -28,11 +28,11 @@ import org.bolabaden.outrider.support.observe.NameListFormatter;
 record EntryPointDrift(SortedMap<String, EntryPointSummary> nodes) {
     private static final String APPLY = "Run 'sudo outrider apply' on the node that has the right settings.";
 
-    static EntryPointDrift among(SharedServices.Input known) {
+    static EntryPointDrift among(DiscoveredServicesMergeResult.Input known) {
         SortedMap<String, EntryPointSummary> living = new TreeMap<>();
         known.offers()
                 .forEach((node, offers) -> offers.facts()
-                        .map(TraefikEdgeSettings::summary)
+                        .map(TraefikForwardingSettings::summary)
                         .filter(summary ->
                                 !summary.ports().isEmpty() && !known.nodes().isDead(node))
                         .ifPresent(summary -> living.put(node.value(), summary)));

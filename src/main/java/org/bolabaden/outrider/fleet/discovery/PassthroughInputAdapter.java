@@ -10,30 +10,30 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
-import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikForwardingSettings;
 import org.bolabaden.outrider.fleet.discovery.own.LocalOnlyRules;
 import org.bolabaden.outrider.fleet.discovery.own.NodePublicEntryPoints;
 import org.bolabaden.outrider.fleet.discovery.own.PassthroughSharingRules;
 import org.bolabaden.outrider.fleet.discovery.passthrough.HaproxyRelays;
 import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughOutages;
+import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughPeers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.services.TcpRouterHosts;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
-import org.bolabaden.outrider.fleet.ownership.NameOwners;
-import org.bolabaden.outrider.fleet.traefik.LinkTestRouters;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
+import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 
@@ -53,9 +53,9 @@ public final class PassthroughInputAdapter {
         NodeSettings settings = files.settings();
         PassthroughSharingRules policy = new PassthroughSharingRules(
                 new LocalOnlyRules(registry.nameOf(settings.node()), registry.discovery(), traefik.config()),
-                new NameOwners(registry, DeadAndRenamedNodes.ALL_ALIVE),
+                new HostNameOwnershipRules(registry, DeadAndRenamedNodes.ALL_ALIVE),
                 NodeAddresses.of(settings, registry, resolved),
-                LinkTestRouters.canBeWritten(settings.templates()));
+                NodeConnectivityTestRouters.canBeWritten(settings.templates()));
         Optional<String> visitors = NodePublicEntryPoints.find(
                         traefik.edge(), settings.traefik(), traefik.config().entryPoints())
                 .names()
@@ -64,7 +64,7 @@ public final class PassthroughInputAdapter {
     }
 
     /** Describes the other nodes, as far as passing connections through needs it. */
-    public static PassthroughPeers fleet(Configuration files, HopSelector fleet, PassthroughOutages outages) {
+    public static PassthroughPeers fleet(Configuration files, ForwardingMethodSelector fleet, UnavailablePassthroughReplicas outages) {
         Set<String> claimed = fleet.offers().values().stream()
                 .flatMap(PassthroughInputAdapter::claimedHosts)
                 .collect(Collectors.toSet());
@@ -79,7 +79,7 @@ public final class PassthroughInputAdapter {
                         !fleet.known().through().isEmpty()))
                 .orElse(HaproxyRelays.NONE);
         peers.remove(fleet.self());
-        NameOwners owners = new NameOwners(files.registry(), DeadAndRenamedNodes.ALL_ALIVE);
+        HostNameOwnershipRules owners = new HostNameOwnershipRules(files.registry(), DeadAndRenamedNodes.ALL_ALIVE);
         Map<NodeName, Set<String>> refused = new TreeMap<>();
         fleet.offers()
                 .forEach((node, nodeOffers) -> refused.put(
@@ -98,7 +98,7 @@ public final class PassthroughInputAdapter {
     }
 
     /** Relays need a Traefik that shares HAProxy's loopback, and the socket by which sessions are ended. */
-    private static Optional<Integer> relayPort(NodeSettings settings, HopSelector fleet) {
+    private static Optional<Integer> relayPort(NodeSettings settings, ForwardingMethodSelector fleet) {
         return settings.discovery()
                 .map(DiscoverySettings::hopBind)
                 .filter(bind -> bind.host().startsWith("127.")
@@ -107,11 +107,11 @@ public final class PassthroughInputAdapter {
                 .map(Endpoint::port);
     }
 
-    private static Stream<String> claimedHosts(NodeOffers nodeOffers) {
+    private static Stream<String> claimedHosts(NodeRouteAdvertisement nodeOffers) {
         return nodeOffers.passed().claims().stream().map(claim -> claim.name().host());
     }
 
-    private static PassthroughPeers.Peer peer(NodeOffers nodeOffers, Set<String> claimed, KnownHops known) {
+    private static PassthroughPeers.Peer peer(NodeRouteAdvertisement nodeOffers, Set<String> claimed, HopProbeSnapshot known) {
         Endpoint edge = Endpoint.of(nodeOffers.edge());
         return new PassthroughPeers.Peer(
                 NodeAddresses.addresses(Stream.of(edge.host()), known.resolved()).stream()
@@ -120,19 +120,19 @@ public final class PassthroughInputAdapter {
                 nodeOffers.passed(),
                 httpsHosts(nodeOffers).filter(claimed::contains).collect(Collectors.toSet()),
                 nodeOffers.facts().map(facts -> facts.entryPoints().toString()).orElse(""),
-                nodeOffers.facts().filter(TraefikEdgeSettings::quiet).isPresent());
+                nodeOffers.facts().filter(TraefikForwardingSettings::quiet).isPresent());
     }
 
     /** Returns the hosts for which the node has an HTTPS router, whether it shares that router or keeps it at home. */
-    private static Stream<String> httpsHosts(NodeOffers nodeOffers) {
+    private static Stream<String> httpsHosts(NodeRouteAdvertisement nodeOffers) {
         return Stream.concat(
                         nodeOffers.routes().stream()
                                 .filter(TcpRouterHosts::servesHttps)
-                                .map(OfferedRoute::host),
+                                .map(AdvertisedRoute::host),
                         nodeOffers.home().stream()
                                 .filter(TcpRouterHosts::servesHttps)
-                                .map(NodeOffers.HomeRouter::host))
-                .map(ClaimedHost::text);
+                                .map(NodeRouteAdvertisement.HomeRouter::host))
+                .map(HostNameOrWildcard::text);
     }
 
     /**
@@ -153,6 +153,6 @@ public final class PassthroughInputAdapter {
      * parts with TLS are passed through.
      */
     private static boolean isPlain(LocalOnlyRouter router) {
-        return router.forPeers().stream().anyMatch(part -> part.schemes().contains(EdgeScheme.HTTP));
+        return router.forPeers().stream().anyMatch(part -> part.schemes().contains(EntryPointScheme.HTTP));
     }
 }

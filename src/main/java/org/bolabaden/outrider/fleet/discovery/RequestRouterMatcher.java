@@ -6,26 +6,26 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination.OfService;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination.OtherRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedSchemeRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRouter;
 import org.bolabaden.outrider.fleet.discovery.services.CompetingRouter;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.support.observe.RuleRedactor;
+import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 
 /**
  * Finds the router that gets a request at this node, as Traefik does: the one with the highest priority whose rule takes it. Pure.
  *
  * @param home this node's routers that are not shared
  */
-record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, ExplainedRequest request) {
+record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, RequestToExplain request) {
     /**
      * Orders routers by priority, the highest first. Among equals, this node's label comes first and a catch-all last.
      */
@@ -55,12 +55,12 @@ record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, E
                 .or(() -> first.map(Candidate::taker));
     }
 
-    private Stream<Candidate> candidates(EdgeScheme scheme) {
+    private Stream<Candidate> candidates(EntryPointScheme scheme) {
         return Stream.of(ownLabels(scheme), ofOtherNodes(scheme), refused(scheme), atHome(scheme), wide(scheme))
                 .flatMap(Function.identity());
     }
 
-    private Stream<Candidate> ownLabels(EdgeScheme scheme) {
+    private Stream<Candidate> ownLabels(EntryPointScheme scheme) {
         return own().stream()
                 .flatMap(said -> said.routes().stream())
                 .filter(label ->
@@ -74,7 +74,7 @@ record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, E
                                 takerOf(label))));
     }
 
-    private RequestDestination takerOf(OfferedRoute label) {
+    private RequestDestination takerOf(AdvertisedRoute label) {
         // A shared route may have only some of the label's schemes, as at a node that redirects plain HTTP.
         return shared().filter(
                         route -> Stream.ofNullable(route.asTwin(self()).owners().get(self()))
@@ -85,12 +85,12 @@ record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, E
                         yours(label.router(), Rule.asWritten(label.rule()), "which serves this node's clients alone"));
     }
 
-    private Stream<Candidate> ofOtherNodes(EdgeScheme scheme) {
+    private Stream<Candidate> ofOtherNodes(EntryPointScheme scheme) {
         return shared().filter(route -> !route.owners().containsKey(self()) || route.isGone())
                 .filter(route -> !isExcepted(route, scheme))
                 .flatMap(route -> route.owners().values().stream()
                         .flatMap(owner -> owner.variant(scheme).stream())
-                        .map(OfferedSchemeRouter::priority)
+                        .map(AdvertisedRouter::priority)
                         .min(Comparator.naturalOrder())
                         .map(priority -> new Candidate(
                                 Rule.asWritten(route.route().rule()),
@@ -101,7 +101,7 @@ record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, E
                         .stream());
     }
 
-    private boolean isExcepted(SharedRoute route, EdgeScheme scheme) {
+    private boolean isExcepted(SharedRoute route, EntryPointScheme scheme) {
         return route.route().host().isPattern()
                 && state.shared().registry().service(route.name()).flatMap(Service::route).stream()
                         .flatMap(served -> served.variants().stream())
@@ -110,7 +110,7 @@ record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, E
                         .anyMatch(rule -> request.by(Rule.asWritten(rule)) == Rule.Answer.YES);
     }
 
-    private Stream<Candidate> refused(EdgeScheme scheme) {
+    private Stream<Candidate> refused(EntryPointScheme scheme) {
         return state.shared().registry().forwarding().closed().stream()
                 .filter(closed -> closed.host().covers(request.host()) && closed.scheme() == scheme)
                 .map(closed -> new Candidate(
@@ -118,7 +118,7 @@ record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, E
                         closed.priority(),
                         CompetingRouter.Kind.STAND_IN,
                         true,
-                        new OtherRouter("is refused here: " + RuleRedactor.of(closed.rule()) + " " + why(closed))));
+                        new OtherRouter("is refused here: " + TraefikRuleRedactor.of(closed.rule()) + " " + why(closed))));
     }
 
     private String why(NodeForwardingConfig.Closed closed) {
@@ -131,7 +131,7 @@ record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, E
                 .orElse("is local only on another node; 'outrider discovered' there says why");
     }
 
-    private Stream<Candidate> atHome(EdgeScheme scheme) {
+    private Stream<Candidate> atHome(EntryPointScheme scheme) {
         return home.stream()
                 .flatMap(router -> router.forPeers().stream()
                         .filter(part -> part.host().covers(request.host())
@@ -147,8 +147,8 @@ record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, E
                         }));
     }
 
-    private Stream<Candidate> wide(EdgeScheme scheme) {
-        return own().flatMap(NodeOffers::facts).stream()
+    private Stream<Candidate> wide(EntryPointScheme scheme) {
+        return own().flatMap(NodeRouteAdvertisement::facts).stream()
                 .flatMap(facts -> facts.wide().stream())
                 .filter(router -> router.scheme() == scheme)
                 .flatMap(router -> router.rule().stream()
@@ -161,7 +161,7 @@ record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, E
     }
 
     private static RequestDestination yours(String router, Rule rule, String why) {
-        return new OtherRouter("goes to your router '" + router + "' by " + RuleRedactor.of(rule.text()) + ", " + why);
+        return new OtherRouter("goes to your router '" + router + "' by " + TraefikRuleRedactor.of(rule.text()) + ", " + why);
     }
 
     private Stream<SharedRoute> shared() {
@@ -169,7 +169,7 @@ record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, E
                 .filter(route -> route.route().host().covers(request.host()));
     }
 
-    private Optional<NodeOffers> own() {
+    private Optional<NodeRouteAdvertisement> own() {
         return Optional.ofNullable(state.known().offers().get(self()));
     }
 

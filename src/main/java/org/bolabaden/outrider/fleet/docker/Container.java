@@ -24,7 +24,7 @@ public record Container(
         List<Port> ports,
         boolean onHost,
         Optional<String> unclear,
-        Optional<TraefikStaticSources> traefik,
+        Optional<TraefikStaticConfigSources> traefik,
         Health health) {
     /** What Docker says of a container that it lists as running. Traefik makes routers only for one that is ready. */
     public enum Health {
@@ -49,7 +49,7 @@ public record Container(
             List<Port> ports,
             boolean onHost,
             Optional<String> unclear,
-            Optional<TraefikStaticSources> traefik) {
+            Optional<TraefikStaticConfigSources> traefik) {
         this(name, place, image, labels, ports, onHost, unclear, traefik, Health.READY);
     }
 

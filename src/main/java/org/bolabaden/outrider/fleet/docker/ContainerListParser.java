@@ -63,7 +63,7 @@ public final class ContainerListParser {
                 ports,
                 one.path("HostConfig").path("NetworkMode").asText().equals("host"),
                 Optional.empty(),
-                TraefikStaticSources.ofRunning(one),
+                TraefikStaticConfigSources.ofRunning(one),
                 health(one));
     }
 

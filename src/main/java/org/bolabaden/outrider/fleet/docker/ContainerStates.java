@@ -15,9 +15,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
-import org.bolabaden.outrider.fleet.ownership.PortOrName;
+import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 
 /**
  * The states of all containers of this node, the stopped ones included, by what their labels ask for. A name for which no container
@@ -43,12 +43,12 @@ public record ContainerStates(
     public record Asker(String project, Set<String> requests, Set<String> singleRules, ContainerState state) {
 
         static Asker of(Container container, ContainerState state) {
-            Stream<DeclaredRouter> routers =
-                    OutriderLabels.copies(container).isSingle() ? DeclaredRouter.of(container) : Stream.empty();
+            Stream<LabelDeclaredRouter> routers =
+                    OutriderLabels.copies(container).isSingle() ? LabelDeclaredRouter.of(container) : Stream.empty();
             return new Asker(
                     container.project(),
                     OutriderLabels.requests(container).collect(Collectors.toSet()),
-                    routers.map(DeclaredRouter::rule)
+                    routers.map(LabelDeclaredRouter::rule)
                             .filter(rule -> rule.contains("Host("))
                             .collect(Collectors.toSet()),
                     state);
@@ -110,7 +110,7 @@ public record ContainerStates(
     }
 
     /** Returns the state of the application's container that asks for the place. */
-    public Optional<ContainerState> of(PortOrName place, ApplicationId application) {
+    public Optional<ContainerState> of(PortOrHostName place, ApplicationId application) {
         if (place.isPort()) {
             return ofRequest(requests(place, application).getFirst());
         }
@@ -121,7 +121,7 @@ public record ContainerStates(
     }
 
     /** Returns the application once for each Compose project in which a container runs that asks for the host name. */
-    public List<ApplicationId> running(PortOrName place, ApplicationId application) {
+    public List<ApplicationId> running(PortOrHostName place, ApplicationId application) {
         return askersFor(place, application)
                 .filter(one -> one.state().kind() == ContainerState.Kind.RUNS
                         || one.state().kind() == ContainerState.Kind.UNREADY)
@@ -131,21 +131,21 @@ public record ContainerStates(
     }
 
     /** Returns true if the application's container is gone on purpose. One that has crashed under {@code --rm} is not. */
-    public boolean isRemoved(PortOrName place, ApplicationId application) {
+    public boolean isRemoved(PortOrHostName place, ApplicationId application) {
         return of(place, application).isEmpty()
                 && requests(place, application).stream().noneMatch(news.removedCrashes()::containsKey);
     }
 
-    private static List<String> requests(PortOrName place, ApplicationId application) {
+    private static List<String> requests(PortOrHostName place, ApplicationId application) {
         String name = application.name();
         return switch (place.kind()) {
-            case PORT -> List.of(PublishedService.key(Section.TCP, application, place.detail()));
-            case SITE -> List.of(PublishedService.key(Section.HTTP, ApplicationId.of(name), "0"));
+            case PORT -> List.of(PublishedPortService.key(ServicesYamlSection.TCP, application, place.detail()));
+            case SITE -> List.of(PublishedPortService.key(ServicesYamlSection.HTTP, ApplicationId.of(name), "0"));
             case ROUTE, PASSED -> List.of(OutriderLabels.request(name, place.host()), OutriderLabels.request(name, ""));
         };
     }
 
-    private Stream<Asker> askersFor(PortOrName place, ApplicationId application) {
+    private Stream<Asker> askersFor(PortOrHostName place, ApplicationId application) {
         List<String> requests = requests(place, application);
         List<Asker> named = askers.stream()
                 .filter(one -> !Collections.disjoint(one.requests(), requests))
@@ -162,7 +162,7 @@ public record ContainerStates(
         return ofRequest(OutriderLabels.request(router, host)).or(() -> ofRequest(OutriderLabels.request(router, "")));
     }
 
-    /** Returns the state of the container whose label of Outrider's has this {@link PublishedService#key}. */
+    /** Returns the state of the container whose label of Outrider's has this {@link PublishedPortService#key}. */
     public Optional<ContainerState> ofRequest(String key) {
         return Optional.ofNullable(byRequest.get(key));
     }

@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition.Kind;
-import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 
 /** Finds the containers that come and go, from Docker's events and successive lists. It knows them by name. Not thread-safe. */
 final class ContainerTransitionTracker {
@@ -57,7 +57,7 @@ final class ContainerTransitionTracker {
             Set<String> services = container.labels().keySet().stream()
                     .map(label -> SERVICE.matcher(label.toLowerCase(Locale.ROOT)))
                     .filter(Matcher::matches)
-                    .map(label -> label.group(1) + "@" + LabelAdapter.PROVIDER)
+                    .map(label -> label.group(1) + "@" + LabelConfigParser.PROVIDER)
                     .collect(Collectors.toSet());
             return new ContainerInTransition(
                     kind,

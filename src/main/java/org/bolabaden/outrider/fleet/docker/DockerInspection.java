@@ -49,7 +49,7 @@ public record DockerInspection(DockerApi docker) {
      *
      * @throws IOException if Docker does not answer, or the path is not a regular file
      */
-    public Optional<ContainerFile> file(String container, String path) throws IOException {
+    public Optional<FileInContainer> file(String container, String path) throws IOException {
         Optional<Answer> answer = archive(container, path);
         String target =
                 answer.isPresent() ? stat(answer.get()).path("linkTarget").asText() : "";
@@ -61,7 +61,7 @@ public record DockerInspection(DockerApi docker) {
     }
 
     /** A tar archive of one file ends in that file's blocks and two empty ones. */
-    private static ContainerFile unpacked(Answer answer, String path) throws IOException {
+    private static FileInContainer unpacked(Answer answer, String path) throws IOException {
         JsonNode stat = stat(answer);
         long size = stat.path("size").asLong();
         long start = answer.body().limit() - TAR_END - Math.ceilDiv(size, TAR_BLOCK) * TAR_BLOCK;
@@ -69,7 +69,7 @@ public record DockerInspection(DockerApi docker) {
         if (stat.path("mode").asLong() >= 1 << 24 || size < 0 || start < TAR_BLOCK) {
             throw new IOException(path + " in the container is not a regular file");
         }
-        return new ContainerFile(
+        return new FileInContainer(
                 new String(answer.body().array(), (int) start, (int) size, StandardCharsets.UTF_8),
                 OffsetDateTime.parse(stat.path("mtime").asText()).toInstant().truncatedTo(ChronoUnit.SECONDS));
     }

@@ -14,17 +14,17 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.CheckLabels;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.HealthCheckLabels;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
 import org.bolabaden.outrider.fleet.docker.Container.Port;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
-import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
  * Reads Outrider's own container labels. A wrong label affects only its container. Pure.
@@ -35,7 +35,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  *   <li>{@code outrider.tcp.public=2222:22}: the same, at the nodes' public addresses too
  *   <li>{@code outrider.http=shop.example.org}, or with its port behind a colon
  *   <li>{@code outrider.copies=one-at-a-time}: a word of {@link ReplicaMode}, for all that the container serves
- *   <li>{@code outrider.check=/health}, or {@code off}: see {@link CheckLabels}
+ *   <li>{@code outrider.check=/health}, or {@code off}: see {@link HealthCheckLabels}
  *   <li>{@code outrider.enable=false}: no other node serves anything of it
  * </ul>
  *
@@ -52,13 +52,13 @@ public final class OutriderLabels {
     private static final Pattern ASKING = Pattern.compile("(?!outrider\\.)([^.]+)\\.(tcp|tcp\\.public|http)");
     private static final Pattern HOST = Pattern.compile("([A-Za-z0-9.-]+)(?::([0-9]{1,5}))?");
 
-    private final List<PublishedService> offers = new ArrayList<>();
-    private final List<NodeContainers.NotReached> home = new ArrayList<>();
+    private final List<PublishedPortService> offers = new ArrayList<>();
+    private final List<LocalPublishedServices.NotReached> home = new ArrayList<>();
     private final Map<String, ReplicaMode> routers = new HashMap<>();
 
     private OutriderLabels() {}
 
-    public static NodeContainers read(List<Container> containers) {
+    public static LocalPublishedServices read(List<Container> containers) {
         OutriderLabels labels = new OutriderLabels();
         for (Container container : containers) {
             boolean shared =
@@ -74,18 +74,18 @@ public final class OutriderLabels {
                 container.labels().forEach((label, value) -> labels.nameIfMisspelt(container, label, value));
             }
         }
-        return new NodeContainers(labels.offers, labels.home, labels.routers, containers);
+        return new LocalPublishedServices(labels.offers, labels.home, labels.routers, containers);
     }
 
     /** Reads the labels {@code outrider.check}. Of several containers with one router, the first that has the label counts. */
-    static CheckLabels checks(Stream<Container> containers) {
+    static HealthCheckLabels checks(Stream<Container> containers) {
         Map<String, String> byRouter = new HashMap<>();
         containers.forEach(container -> container
                 .label(CHECK)
-                .filter(CheckLabels::isValid)
+                .filter(HealthCheckLabels::isValid)
                 .ifPresent(value -> routerRequests(container)
                         .forEach(request -> byRouter.putIfAbsent(request.split(" ", 2)[0], value))));
-        return new CheckLabels(byRouter);
+        return new HealthCheckLabels(byRouter);
     }
 
     static ReplicaMode copies(Container container) {
@@ -102,7 +102,7 @@ public final class OutriderLabels {
         // The label is reported without its value, which may be a password.
         unknown.forEach(
                 label -> home.add(
-                        new NodeContainers.NotReached(
+                        new LocalPublishedServices.NotReached(
                                 container.name(),
                                 label,
                                 "Outrider does not understand this label, so no other node serves the container; expected outrider.tcp,"
@@ -124,14 +124,14 @@ public final class OutriderLabels {
                 || label.equals(TCP)
                 || label.equals(PUBLIC_TCP)
                 || label.equals(HTTP)
-                || (label.equals(CHECK) && CheckLabels.isValid(value))
+                || (label.equals(CHECK) && HealthCheckLabels.isValid(value))
                 || (label.equals(COPIES) && ReplicaMode.of(value).isPresent())
                 || (label.equals(ENABLE) && value.equalsIgnoreCase("true"));
     }
 
     /** Returns the hosts of the container's routers in Traefik, or a router's name where only Traefik knows its hosts. */
     private static Set<String> routersOf(Container container) {
-        TraefikConfig labelled = LabelAdapter.read(container.labels());
+        TraefikConfig labelled = LabelConfigParser.read(container.labels());
         Collection<Router> http = labelled.http().routers().values();
         Set<String> names = new HashSet<>();
         Stream.concat(http.stream(), labelled.tcp().routers().values().stream())
@@ -145,25 +145,25 @@ public final class OutriderLabels {
 
     /**
      * Returns what a container's labels ask for, also while it is stopped and so has no ports: a {@link #request} for each host of its
-     * routers in Traefik, and a {@link PublishedService#key} for each of Outrider's own labels.
+     * routers in Traefik, and a {@link PublishedPortService#key} for each of Outrider's own labels.
      */
     static Stream<String> requests(Container container) {
         boolean disabled = container.label("traefik.enable").orElse("").equalsIgnoreCase("false");
-        Stream<PublishedService> sites = container.label(HTTP).stream()
+        Stream<PublishedPortService> sites = container.label(HTTP).stream()
                 .map(value -> HOST.matcher(value.strip()))
                 .filter(Matcher::matches)
                 .map(host -> site(host.group(1), 0));
-        Stream<PublishedService> ports = Stream.of(TCP, PUBLIC_TCP)
+        Stream<PublishedPortService> ports = Stream.of(TCP, PUBLIC_TCP)
                 .flatMap(label -> portsOf(container, label).map(one -> atPort(container, label, one, 0)));
         boolean withheld = container.label(ENABLE).orElse("").equalsIgnoreCase("false")
                 || copies(container).staysAtHome();
         return Stream.concat(
                 disabled ? Stream.empty() : routerRequests(container),
-                withheld ? Stream.empty() : Stream.concat(sites, ports).map(PublishedService::key));
+                withheld ? Stream.empty() : Stream.concat(sites, ports).map(PublishedPortService::key));
     }
 
     private static Stream<String> routerRequests(Container container) {
-        TraefikConfig labelled = LabelAdapter.read(container.labels());
+        TraefikConfig labelled = LabelConfigParser.read(container.labels());
         Collection<Router> http = labelled.http().routers().values();
         Stream<String> named = Stream.concat(http.stream(), labelled.tcp().routers().values().stream())
                 .flatMap(router -> (router.ruleText().isEmpty()
@@ -176,7 +176,7 @@ public final class OutriderLabels {
     private static Stream<String> hostsOf(Router router) {
         Rule rule = Rule.readOrGuess(router.ruleText());
         return Stream.concat(
-                rule.hosts().stream(), HostPatterns.in(rule).stream().map(ClaimedHost::text));
+                rule.hosts().stream(), HostPatterns.in(rule).stream().map(HostNameOrWildcard::text));
     }
 
     private static Stream<String> apexesOf(Router router) {
@@ -189,41 +189,41 @@ public final class OutriderLabels {
         return (router + " " + host).toLowerCase(Locale.ROOT);
     }
 
-    private static PublishedService site(String host, int published) {
-        return new PublishedService(Section.HTTP, host.toLowerCase(Locale.ROOT), 0, published, Optional.empty());
+    private static PublishedPortService site(String host, int published) {
+        return new PublishedPortService(ServicesYamlSection.HTTP, host.toLowerCase(Locale.ROOT), 0, published, Optional.empty());
     }
 
     /** A port that both labels name is one service, which keeps the name that {@code outrider.tcp} gives it. */
-    private static Stream<LabelledPort> portsOf(Container container, String label) {
-        return LabelledPort.of(container, label).stream()
+    private static Stream<TcpLabelPortMapping> portsOf(Container container, String label) {
+        return TcpLabelPortMapping.of(container, label).stream()
                 .filter(port ->
-                        label.equals(TCP) || !LabelledPort.of(container, TCP).contains(port));
+                        label.equals(TCP) || !TcpLabelPortMapping.of(container, TCP).contains(port));
     }
 
-    private static PublishedService atPort(Container container, String label, LabelledPort port, int published) {
+    private static PublishedPortService atPort(Container container, String label, TcpLabelPortMapping port, int published) {
         boolean numbered = container.label(label).orElse("").contains(",")
                 || (label.equals(PUBLIC_TCP) && container.label(TCP).isPresent());
-        return new PublishedService(
-                        Section.TCP,
-                        PublishedService.asName(numbered ? container.name() + "-" + port.inside() : container.name()),
+        return new PublishedPortService(
+                        ServicesYamlSection.TCP,
+                        PublishedPortService.asName(numbered ? container.name() + "-" + port.inside() : container.name()),
                         port.clients(),
                         published,
                         Optional.empty(),
                         Optional.of(container.label(PROJECT).orElse("")),
                         Instant.EPOCH)
-                .withPublicPort(LabelledPort.of(container, PUBLIC_TCP).contains(port));
+                .withPublicPort(TcpLabelPortMapping.of(container, PUBLIC_TCP).contains(port));
     }
 
     /** The name that Traefik gives the router of a container without labels for one. */
     private static String defaultRouter(Container container) {
         String name = container.name()
                 + container.label(PROJECT).map(project -> "_" + project).orElse("");
-        return name.replaceAll("[^\\p{L}\\p{N}]+", " ").strip().replace(' ', '-') + "@" + LabelAdapter.PROVIDER;
+        return name.replaceAll("[^\\p{L}\\p{N}]+", " ").strip().replace(' ', '-') + "@" + LabelConfigParser.PROVIDER;
     }
 
     private void tcp(Container container, String label, String value) {
         for (String one : value.split(",", -1)) {
-            if (LabelledPort.parse(one).isEmpty()) {
+            if (TcpLabelPortMapping.parse(one).isEmpty()) {
                 refuse(
                         container,
                         label,
@@ -231,7 +231,7 @@ public final class OutriderLabels {
                         "expected a port such as 6379, or 16379:6379 to serve it at a different port on the nodes");
             }
         }
-        for (LabelledPort port : portsOf(container, label).toList()) {
+        for (TcpLabelPortMapping port : portsOf(container, label).toList()) {
             int inside = port.inside();
             int clients = port.clients();
             Optional<Port> published = published(container, inside);
@@ -258,7 +258,7 @@ public final class OutriderLabels {
 
     private void http(Container container, String value) {
         Matcher host = HOST.matcher(value.strip());
-        if (!host.matches() || !PublishedService.isHost(host.group(1))) {
+        if (!host.matches() || !PublishedPortService.isHost(host.group(1))) {
             refuse(container, HTTP, value, "expected a host name such as shop.example.org, or shop.example.org:3000");
             return;
         }
@@ -277,8 +277,8 @@ public final class OutriderLabels {
     }
 
     /** Offers the service, unless a registry would refuse its name or port. That fault affects only this container. */
-    private void offer(Container container, String label, String value, PublishedService service) {
-        if (PublishedService.canBe(service)) {
+    private void offer(Container container, String label, String value, PublishedPortService service) {
+        if (PublishedPortService.canBe(service)) {
             offers.add(service.with(copies(container)));
         } else {
             refuse(
@@ -308,14 +308,14 @@ public final class OutriderLabels {
     /** Docker lists no ports of a container between two of its restarts, so they are not judged then. */
     private void refusePort(Container container, String label, String value, int inside, String reason) {
         if (container.health() != Container.Health.RESTARTING) {
-            OptionalInt toPublish = PublishedService.isPort(inside) && !container.onHost()
+            OptionalInt toPublish = PublishedPortService.isPort(inside) && !container.onHost()
                     ? OptionalInt.of(inside)
                     : OptionalInt.empty();
-            home.add(new NodeContainers.NotReached(container.name(), label + "=" + value, reason, toPublish));
+            home.add(new LocalPublishedServices.NotReached(container.name(), label + "=" + value, reason, toPublish));
         }
     }
 
     private void refuse(Container container, String label, String value, String reason) {
-        home.add(new NodeContainers.NotReached(container.name(), label + "=" + value, reason));
+        home.add(new LocalPublishedServices.NotReached(container.name(), label + "=" + value, reason));
     }
 }

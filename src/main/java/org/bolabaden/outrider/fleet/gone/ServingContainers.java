@@ -14,15 +14,15 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
  * @param byPlace by their host, or by their port if they have no host
  * @param services the services that they serve
  */
-record ServingContainers(Map<String, List<RoutedClaim>> byPlace, Set<ServiceName> services) {
+record ServingContainers(Map<String, List<RouteClaimOutcome>> byPlace, Set<ServiceName> services) {
 
-    static ServingContainers of(List<RoutedClaim> serving) {
+    static ServingContainers of(List<RouteClaimOutcome> serving) {
         return new ServingContainers(
                 serving.stream().collect(Collectors.groupingBy(copy -> place(copy.name()))),
                 serving.stream().flatMap(copy -> copy.service().stream()).collect(Collectors.toSet()));
     }
 
-    private static String place(StoredClaimKey name) {
+    private static String place(StoredRouteClaimKey name) {
         return name.hasHost() ? name.host() : "port " + name.port();
     }
 
@@ -31,20 +31,20 @@ record ServingContainers(Map<String, List<RoutedClaim>> byPlace, Set<ServiceName
      *
      * @param offer the gone container's offer; empty if its node has dropped it
      */
-    boolean replace(StoredClaimKey gone, Optional<RoutedClaim> offer) {
+    boolean replace(StoredRouteClaimKey gone, Optional<RouteClaimOutcome> offer) {
         return byPlace.getOrDefault(place(gone), List.of()).stream().anyMatch(other -> replaces(other, gone, offer));
     }
 
     /** A container for the whole host does not replace one for a path, whose visitors want another application. */
-    private static boolean replaces(RoutedClaim other, StoredClaimKey gone, Optional<RoutedClaim> offer) {
-        if (gone.kind() == StoredClaimKey.Kind.ROUTE && other.name().kind() == StoredClaimKey.Kind.ROUTE) {
+    private static boolean replaces(RouteClaimOutcome other, StoredRouteClaimKey gone, Optional<RouteClaimOutcome> offer) {
+        if (gone.kind() == StoredRouteClaimKey.Kind.ROUTE && other.name().kind() == StoredRouteClaimKey.Kind.ROUTE) {
             return offer.map(own -> own.claim().hasRuleOf(other.claim()) || (own.whole() && other.whole()))
                     .orElseGet(() -> other.whole() || other.name().equals(gone));
         }
         return port(gone) == port(other.name());
     }
 
-    private static int port(StoredClaimKey name) {
+    private static int port(StoredRouteClaimKey name) {
         return name.port() == 0 ? SniName.VISITORS : name.port();
     }
 }

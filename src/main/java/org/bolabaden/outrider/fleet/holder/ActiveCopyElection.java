@@ -20,15 +20,15 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param returned true if this node was off, and has not heard most nodes since
  */
 record ActiveCopyElection(
-        FleetView fleet,
+        ElectionFleetView fleet,
         ElectionCandidates contenders,
-        Map<CopyEligibility.Of, CopyEligibility> checked,
+        Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked,
         boolean returned) {
-    boolean applyTo(ClaimHolderRecord holder) {
+    boolean applyTo(RouteHolderRecord holder) {
         return holder.isAgreed() && contenders.word(holder).standsIn();
     }
 
-    ClaimHolderRecord after(ClaimHolderRecord holder) {
+    RouteHolderRecord after(RouteHolderRecord holder) {
         NodeName present = holder.turn().node();
         if (present.equals(fleet.self())) {
             return mayBeOutvoted(holder)
@@ -45,21 +45,21 @@ record ActiveCopyElection(
     }
 
     /** Returns true if another node may take the turn. A drained one never does, so the node in turn need not fear it. */
-    private boolean isAbandoned(ClaimHolderRecord holder) {
+    private boolean isAbandoned(RouteHolderRecord holder) {
         NodeName present = holder.turn().node();
         return !fleet.hears(present)
                 && (!fleet.isMember(present) || fleet.isDrainedByAnother(present) || isDownForMost(holder, present));
     }
 
     /** Returns true if the nodes that this one does not hear could have given the turn to a copy that it does not reach. */
-    boolean mayBeOutvoted(ClaimHolderRecord holder) {
+    boolean mayBeOutvoted(RouteHolderRecord holder) {
         NodeName present = holder.turn().node();
         return (fleet.isOutnumbered() || returned || fleet.isDrainedByAnother(present))
                 && unreached(holder).anyMatch(node -> !node.equals(present));
     }
 
     /** Returns the undrained nodes whose Outrider and whose copy both do not answer here. */
-    Stream<NodeName> unreached(ClaimHolderRecord holder) {
+    Stream<NodeName> unreached(RouteHolderRecord holder) {
         return Stream.concat(
                         Stream.of(holder.turn().node()),
                         contenders
@@ -71,7 +71,7 @@ record ActiveCopyElection(
     }
 
     /** Returns the nodes with a running copy: in the order of services.yaml, or else the holder's first. */
-    Stream<NodeName> order(ClaimHolderRecord holder) {
+    Stream<NodeName> order(RouteHolderRecord holder) {
         List<NodeName> listed = contenders.listedFor(holder.place());
         return contenders
                 .copiesOf(holder)
@@ -82,8 +82,8 @@ record ActiveCopyElection(
                         .thenComparing(node -> !node.equals(holder.node())));
     }
 
-    private Optional<NodeName> best(ClaimHolderRecord holder, Stream<NodeName> among) {
-        return among.filter(node -> fitness(holder, node) != CopyEligibility.DOWN)
+    private Optional<NodeName> best(RouteHolderRecord holder, Stream<NodeName> among) {
+        return among.filter(node -> fitness(holder, node) != ActiveCopyEligibility.DOWN)
                 .min(Comparator.comparing(node -> fitness(holder, node)))
                 .filter(node -> node.equals(holder.turn().node())
                         || runs(holder, holder.turn().node())
@@ -91,22 +91,22 @@ record ActiveCopyElection(
     }
 
     /** A copy that is not checked yet keeps the turn, and does not get it. Nor does one whose Outrider is silent. */
-    private CopyEligibility fitness(ClaimHolderRecord holder, NodeName node) {
+    private ActiveCopyEligibility fitness(RouteHolderRecord holder, NodeName node) {
         NodeName present = holder.turn().node();
         if (isDownForMost(holder, node)) {
-            return CopyEligibility.DOWN;
+            return ActiveCopyEligibility.DOWN;
         }
         if (node.equals(fleet.self()) || fleet.runsEarlierRelease(node)) {
             return seen(holder, node)
                     .orElse(
                             !node.equals(present)
-                                    ? CopyEligibility.DOWN
-                                    : fleet.isDrained(node) ? CopyEligibility.DRAINED : CopyEligibility.UP);
+                                    ? ActiveCopyEligibility.DOWN
+                                    : fleet.isDrained(node) ? ActiveCopyEligibility.DRAINED : ActiveCopyEligibility.UP);
         }
-        return told(node, holder, node).filter(_ -> fleet.hears(node)).orElse(CopyEligibility.DOWN);
+        return told(node, holder, node).filter(_ -> fleet.hears(node)).orElse(ActiveCopyEligibility.DOWN);
     }
 
-    private boolean isDownForMost(ClaimHolderRecord holder, NodeName node) {
+    private boolean isDownForMost(RouteHolderRecord holder, NodeName node) {
         return fleet.isMajority(Stream.concat(
                         Stream.of(seen(holder, node)),
                         fleet.peers().stream().filter(fleet::hears).map(peer -> told(peer, holder, node)))
@@ -114,20 +114,20 @@ record ActiveCopyElection(
                 .count());
     }
 
-    private Optional<CopyEligibility> told(NodeName by, ClaimHolderRecord holder, NodeName node) {
-        return fleet.report(by).map(report -> report.states().get(new CopyEligibility.Of(holder.place(), node)));
+    private Optional<ActiveCopyEligibility> told(NodeName by, RouteHolderRecord holder, NodeName node) {
+        return fleet.report(by).map(report -> report.states().get(new ActiveCopyEligibility.Of(holder.place(), node)));
     }
 
-    private static boolean isDown(Optional<CopyEligibility> state) {
-        return state.equals(Optional.of(CopyEligibility.DOWN));
+    private static boolean isDown(Optional<ActiveCopyEligibility> state) {
+        return state.equals(Optional.of(ActiveCopyEligibility.DOWN));
     }
 
-    boolean runs(ClaimHolderRecord holder, NodeName node) {
+    boolean runs(RouteHolderRecord holder, NodeName node) {
         return contenders.copiesOf(holder).anyMatch(one -> one.node().equals(node) && one.runs());
     }
 
     /** Returns what this node knows of a copy. A node that answers may not have read its containers yet, so it alone says that it has none. */
-    private Optional<CopyEligibility> seen(ClaimHolderRecord holder, NodeName node) {
+    private Optional<ActiveCopyEligibility> seen(RouteHolderRecord holder, NodeName node) {
         Optional<ElectionCandidate> copy = contenders
                 .copiesOf(holder)
                 .filter(one -> one.node().equals(node) && one.lives())
@@ -136,11 +136,11 @@ record ActiveCopyElection(
             boolean certain = node.equals(fleet.self())
                     ? contenders.knowsOwn(holder.place())
                     : !fleet.hears(node) || fleet.runsEarlierRelease(node);
-            return certain ? Optional.of(CopyEligibility.DOWN) : Optional.empty();
+            return certain ? Optional.of(ActiveCopyEligibility.DOWN) : Optional.empty();
         }
         return check(copy.get())
                 .map(state ->
-                        state == CopyEligibility.UP && failsElsewhere(copy.get()) ? CopyEligibility.PARTLY_UP : state);
+                        state == ActiveCopyEligibility.UP && failsElsewhere(copy.get()) ? ActiveCopyEligibility.PARTLY_UP : state);
     }
 
     private boolean failsElsewhere(ElectionCandidate copy) {
@@ -149,29 +149,29 @@ record ActiveCopyElection(
                 .anyMatch(other -> other.presence() == ElectionCandidate.Presence.STOPPED
                         || (other.runs()
                                 && check(other)
-                                        .filter(state -> state != CopyEligibility.UP)
+                                        .filter(state -> state != ActiveCopyEligibility.UP)
                                         .isPresent()));
     }
 
-    private Optional<CopyEligibility> check(ElectionCandidate copy) {
-        return Optional.ofNullable(checked.get(new CopyEligibility.Of(copy.place(), copy.node())));
+    private Optional<ActiveCopyEligibility> check(ElectionCandidate copy) {
+        return Optional.ofNullable(checked.get(new ActiveCopyEligibility.Of(copy.place(), copy.node())));
     }
 
     /** Returns what the peers need to know of this node's checks. */
-    Map<CopyEligibility.Of, CopyEligibility> toTell(Collection<ClaimHolderRecord> holders) {
-        Map<CopyEligibility.Of, CopyEligibility> states = new HashMap<>();
+    Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> toTell(Collection<RouteHolderRecord> holders) {
+        Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> states = new HashMap<>();
         holders.stream()
                 .filter(this::applyTo)
                 .forEach(holder -> Stream.concat(
                                 order(holder), Stream.of(holder.turn().node()))
                         .forEach(node -> seen(holder, node)
-                                .filter(state -> state == CopyEligibility.DOWN
+                                .filter(state -> state == ActiveCopyEligibility.DOWN
                                         || (node.equals(fleet.self()) && wouldHearOfItsTurn(holder)))
-                                .ifPresent(state -> states.put(new CopyEligibility.Of(holder.place(), node), state))));
+                                .ifPresent(state -> states.put(new ActiveCopyEligibility.Of(holder.place(), node), state))));
         return states;
     }
 
-    private boolean wouldHearOfItsTurn(ClaimHolderRecord holder) {
+    private boolean wouldHearOfItsTurn(RouteHolderRecord holder) {
         return fleet.hears(holder.turn().node()) || isAbandoned(holder);
     }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.Claim;
-import org.bolabaden.outrider.fleet.ownership.PortOrName;
+import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 
 /**
  * A claim, with what is known of the container behind it.
@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.ownership.PortOrName;
  * @param ended when it stopped, or its node died
  */
 public record ElectionCandidate(
-        Claim claim, CopyId id, Presence presence, Optional<String> container, Optional<Instant> ended) {
+        Claim claim, ApplicationCopyId id, Presence presence, Optional<String> container, Optional<Instant> ended) {
 
     /** Times only choose the first holder of a place, and order the copies that stand by. */
     static final Comparator<ElectionCandidate> OLDEST_FIRST =
@@ -34,7 +34,7 @@ public record ElectionCandidate(
         return id.node();
     }
 
-    PortOrName place() {
+    PortOrHostName place() {
         return claim.place();
     }
 
@@ -60,9 +60,9 @@ public record ElectionCandidate(
     }
 
     /** Returns true if this is an HTTP router with the host of that place and the name of that copy. */
-    boolean hasRouter(PortOrName at, CopyId other) {
+    boolean hasRouter(PortOrHostName at, ApplicationCopyId other) {
         return claim.source() == Claim.Source.TRAEFIK
-                && at.kind() == PortOrName.Kind.ROUTE
+                && at.kind() == PortOrHostName.Kind.ROUTE
                 && claim.host().text().equals(at.host())
                 && isOf(other.application());
     }
@@ -72,7 +72,7 @@ public record ElectionCandidate(
     }
 
     /** Returns the id by which the later steps know its offer. That of a host name has no project. */
-    CopyId offerId() {
-        return claim.hasHost() ? new CopyId(node(), id.application().inAnyProject()) : id;
+    ApplicationCopyId offerId() {
+        return claim.hasHost() ? new ApplicationCopyId(node(), id.application().inAnyProject()) : id;
     }
 }

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.ownership.PortOrName;
+import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 
 /**
  * The containers of all nodes that ask for places, and how far this node knows its own.
@@ -20,27 +20,27 @@ import org.bolabaden.outrider.fleet.ownership.PortOrName;
  * @param traefikRead false until Traefik has answered this process
  */
 public record ElectionCandidates(
-        Map<PortOrName, List<ElectionCandidate>> byPlace,
-        Map<PortOrName, List<NodeName>> listed,
+        Map<PortOrHostName, List<ElectionCandidate>> byPlace,
+        Map<PortOrHostName, List<NodeName>> listed,
         boolean dockerRead,
         boolean traefikRead) {
     /**
      * Groups the containers by place. A {@code single} router is one application whatever its rule says, so it competes at each rule that
      * it has on any node, or has a record for.
      */
-    public static Map<PortOrName, List<ElectionCandidate>> grouped(
-            Stream<ElectionCandidate> all, Collection<ClaimHolderRecord> records) {
+    public static Map<PortOrHostName, List<ElectionCandidate>> grouped(
+            Stream<ElectionCandidate> all, Collection<RouteHolderRecord> records) {
         List<ElectionCandidate> sorted =
                 all.sorted(ElectionCandidate.OLDEST_FIRST).toList();
-        Map<PortOrName, List<ElectionCandidate>> byPlace = new TreeMap<>();
+        Map<PortOrHostName, List<ElectionCandidate>> byPlace = new TreeMap<>();
         for (ElectionCandidate one : sorted) {
-            Stream<PortOrName> offered = sorted.stream()
+            Stream<PortOrHostName> offered = sorted.stream()
                     .filter(other -> (one.copies().isSingle() || other.copies().isSingle())
                             && one.hasRouter(other.place(), other.id()))
                     .map(ElectionCandidate::place);
-            Stream<PortOrName> recorded = records.stream()
+            Stream<PortOrHostName> recorded = records.stream()
                     .filter(holder -> holder.copies().isSingle() && holder.hasRouterOf(one))
-                    .map(ClaimHolderRecord::place);
+                    .map(RouteHolderRecord::place);
             Stream.concat(Stream.of(one.place()), Stream.concat(offered, recorded))
                     .distinct()
                     .forEach(place -> byPlace.computeIfAbsent(place, _ -> new ArrayList<>())
@@ -49,16 +49,16 @@ public record ElectionCandidates(
         return byPlace;
     }
 
-    Stream<ElectionCandidate> at(PortOrName place) {
+    Stream<ElectionCandidate> at(PortOrHostName place) {
         return byPlace.getOrDefault(place, List.of()).stream();
     }
 
-    List<NodeName> listedFor(PortOrName place) {
+    List<NodeName> listedFor(PortOrHostName place) {
         return listed.getOrDefault(place, List.of());
     }
 
     /** Returns true if this process has seen which of its node's containers ask for the place. */
-    boolean knowsOwn(PortOrName place) {
+    boolean knowsOwn(PortOrHostName place) {
         return dockerRead && (traefikRead || place.isByOwnLabel());
     }
 
@@ -73,24 +73,24 @@ public record ElectionCandidates(
     }
 
     /** Returns the holder's container and its copies on other nodes. */
-    Stream<ElectionCandidate> copiesOf(ClaimHolderRecord holder) {
+    Stream<ElectionCandidate> copiesOf(RouteHolderRecord holder) {
         return at(holder.place()).filter(holder::hasCopy);
     }
 
     /** Returns the strictest word that the holder has had, or that a running copy has. */
-    ReplicaMode word(ClaimHolderRecord holder) {
+    ReplicaMode word(RouteHolderRecord holder) {
         return ReplicaMode.strictest(
                         copiesOf(holder).filter(ElectionCandidate::runs).map(ElectionCandidate::copies))
                 .stricter(holder.copies());
     }
 
     /** Returns true for a container that does not share the holder's clients. */
-    boolean isRival(ClaimHolderRecord holder, ElectionCandidate one) {
+    boolean isRival(RouteHolderRecord holder, ElectionCandidate one) {
         return !holder.is(one) && (word(holder).takesTurns() || (holder.place().isPort() && !holder.hasCopy(one)));
     }
 
     /** Returns true for another application, while a copy is left that serves in place of the holder. */
-    boolean waitsForACopy(ClaimHolderRecord holder, ElectionCandidate one) {
+    boolean waitsForACopy(RouteHolderRecord holder, ElectionCandidate one) {
         return !holder.hasCopy(one)
                 && !word(holder).isSingle()
                 && copiesOf(holder).anyMatch(ElectionCandidate::exists);
@@ -100,7 +100,7 @@ public record ElectionCandidates(
      * Returns true if a refused container is gone for good: the holder runs, and the offer has lapsed that outlasts a removal by ten
      * minutes. A second project at a host name of the holder's node has no offer of its own, and stays refused.
      */
-    boolean hasLeft(ClaimHolderRecord holder, CopyId refused) {
+    boolean hasLeft(RouteHolderRecord holder, ApplicationCopyId refused) {
         return (holder.place().isPort() || !refused.node().equals(holder.node()))
                 && at(holder.place()).anyMatch(one -> holder.is(one) && one.lives())
                 && at(holder.place()).noneMatch(one -> refused.covers(one.id()));
@@ -110,7 +110,7 @@ public record ElectionCandidates(
      * Returns who holds a place that has no record: the oldest container that says {@code single}. Without one it is the choice of the
      * releases without records: the oldest, or one that was started after that one's application had ended.
      */
-    Optional<ElectionCandidate> first(PortOrName place) {
+    Optional<ElectionCandidate> first(PortOrHostName place) {
         List<ElectionCandidate> existing =
                 at(place).filter(ElectionCandidate::exists).toList();
         if (existing.isEmpty()) {

@@ -3,13 +3,13 @@ package org.bolabaden.outrider.fleet.holder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.ActiveCopy;
+import org.bolabaden.outrider.config.registry.ActiveReplicaChoice;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.ownership.PortOrName;
+import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 
 /** What the holders mean for the later steps of the routing: who is refused, and whose turn it is. Immutable. */
-public record ElectionOutcome(Map<PortOrName, Holding> byPlace) {
+public record ElectionOutcome(Map<PortOrHostName, Holding> byPlace) {
     /** The state in which no place has a holder. */
     public static final ElectionOutcome NONE = new ElectionOutcome(Map.of());
 
@@ -23,8 +23,8 @@ public record ElectionOutcome(Map<PortOrName, Holding> byPlace) {
     public record Holding(
             ReplicaMode copies,
             String service,
-            Map<CopyId, Refused> refused,
-            Optional<ActiveCopy> turn,
+            Map<ApplicationCopyId, Refused> refused,
+            Optional<ActiveReplicaChoice> turn,
             List<NodeName> order) {}
 
     /**
@@ -34,11 +34,11 @@ public record ElectionOutcome(Map<PortOrName, Holding> byPlace) {
      */
     public record Refused(boolean secondCopy, String reason) {}
 
-    public Optional<Holding> at(PortOrName place) {
+    public Optional<Holding> at(PortOrHostName place) {
         return Optional.ofNullable(byPlace.get(place));
     }
 
-    public Optional<Refused> refusal(PortOrName place, CopyId id) {
+    public Optional<Refused> refusal(PortOrHostName place, ApplicationCopyId id) {
         return at(place).map(holding -> holding.refused().get(id));
     }
 }

@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.fleet.holder;
 
-import org.bolabaden.outrider.fleet.ownership.PortOrName;
+import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /** What only its own node knows of a container that asks for a place. Every node stores the last notes of each node. */
-public record LocalCopyInfo(Kind kind, PortOrName place, CopyId id) {
+public record LocalCopyInfo(Kind kind, PortOrHostName place, ApplicationCopyId id) {
 
     /** What is noted. */
     public enum Kind implements LowerCaseEnum {
@@ -16,7 +16,7 @@ public record LocalCopyInfo(Kind kind, PortOrName place, CopyId id) {
         SERVED_TOO
     }
 
-    boolean says(Kind wanted, PortOrName at, ElectionCandidate one) {
+    boolean says(Kind wanted, PortOrHostName at, ElectionCandidate one) {
         return kind == wanted && place.equals(at) && id.covers(one.id());
     }
 }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  *
  * @param before the ledger of the last decision
  */
-record LocalCopyInfoUpdater(HolderLedger before, HolderElection now) {
+record LocalCopyInfoUpdater(RouteHolderLedger before, RouteHolderElection now) {
 
     /** Returns the notes of all nodes. */
     List<LocalCopyInfo> all() {
@@ -25,7 +25,7 @@ record LocalCopyInfoUpdater(HolderLedger before, HolderElection now) {
         if (!note.id().node().equals(now.fleet().self()) || !now.contenders().knowsOwn(note.place())) {
             return true;
         }
-        ClaimHolderRecord holder = now.ledger().holders().get(note.place());
+        RouteHolderRecord holder = now.ledger().holders().get(note.place());
         if (holder == null) {
             return false;
         }
@@ -41,7 +41,7 @@ record LocalCopyInfoUpdater(HolderLedger before, HolderElection now) {
         };
     }
 
-    private Stream<LocalCopyInfo> added(ClaimHolderRecord holder) {
+    private Stream<LocalCopyInfo> added(RouteHolderRecord holder) {
         return now.contenders()
                 .at(holder.place())
                 .filter(one -> one.node().equals(now.fleet().self()))
@@ -50,20 +50,20 @@ record LocalCopyInfoUpdater(HolderLedger before, HolderElection now) {
                         .map(kind -> new LocalCopyInfo(kind, holder.place(), own.id())));
     }
 
-    private boolean applies(LocalCopyInfo.Kind kind, ClaimHolderRecord holder, ElectionCandidate own) {
+    private boolean applies(LocalCopyInfo.Kind kind, RouteHolderRecord holder, ElectionCandidate own) {
         return switch (kind) {
             case RUNS ->
                 !own.place().isPort() && own.id().application().project().isPresent();
             case REFUSED -> own.runs() && now.contenders().isRival(holder, own) && isUnrecorded(holder, own);
             case SERVED_TOO ->
-                holder.standing() == ClaimHolderRecord.Standing.HOLDS
+                holder.standing() == RouteHolderRecord.Standing.HOLDS
                         && (now.refuses(holder, own) ? wasServed(holder, own) : isServedAlone(holder, own));
         };
     }
 
     /** A holder's node that answers records its rivals itself. It alone knows whether they came before its container was removed. */
-    private boolean isUnrecorded(ClaimHolderRecord holder, ElectionCandidate own) {
-        return holder.standing() == ClaimHolderRecord.Standing.HOLDS
+    private boolean isUnrecorded(RouteHolderRecord holder, ElectionCandidate own) {
+        return holder.standing() == RouteHolderRecord.Standing.HOLDS
                 ? now.fleet().hasAskedAll()
                         && !now.ledger().waits()
                         && !now.fleet().hears(holder.node())
@@ -71,16 +71,16 @@ record LocalCopyInfoUpdater(HolderLedger before, HolderElection now) {
     }
 
     /** Two holders of one term have begun without knowing of each other, even if a boot has come between. */
-    private boolean wasServed(ClaimHolderRecord holder, ElectionCandidate own) {
-        ClaimHolderRecord last = before.holders().get(own.place());
+    private boolean wasServed(RouteHolderRecord holder, ElectionCandidate own) {
+        RouteHolderRecord last = before.holders().get(own.place());
         return last != null
-                && last.standing() == ClaimHolderRecord.Standing.HOLDS
+                && last.standing() == RouteHolderRecord.Standing.HOLDS
                 && last.is(own)
                 && ((own.runs() && !before.waits()) || (last.isAgreed() && last.term() == holder.term()));
     }
 
     /** This is noted in advance, since the node may boot again before it hears of another holder. */
-    private boolean isServedAlone(ClaimHolderRecord holder, ElectionCandidate own) {
+    private boolean isServedAlone(RouteHolderRecord holder, ElectionCandidate own) {
         return own.runs() && holder.copies().isSingle() && !now.ledger().waits() && now.isAlone();
     }
 }

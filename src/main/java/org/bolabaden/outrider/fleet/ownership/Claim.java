@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.Section;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
  * A node's statement that one of its containers serves a host or a port, by any kind of label.
@@ -26,7 +26,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param gone when the container went; empty while it runs
  */
 public record Claim(
-        ClaimedHost host,
+        HostNameOrWildcard host,
         int port,
         NodeName node,
         String id,
@@ -77,7 +77,7 @@ public record Claim(
             return new Asker(source, name, Optional.empty(), application);
         }
 
-        public static Asker label(Section section, String name, Optional<String> project) {
+        public static Asker label(ServicesYamlSection section, String name, Optional<String> project) {
             return new Asker(Source.OUTRIDER, name, project, "the label outrider." + section.key());
         }
     }
@@ -89,7 +89,7 @@ public record Claim(
      * @param whole whether its node offers it for the whole host
      * @param priorities its router's priority for each scheme that it serves
      */
-    public record Requests(String rule, boolean all, boolean whole, Map<EdgeScheme, Integer> priorities) {
+    public record Requests(String rule, boolean all, boolean whole, Map<EntryPointScheme, Integer> priorities) {
 
         /** The requests of a label of Outrider's, which has neither rule nor priority. */
         public static final Requests ALL = new Requests("", true, true, Map.of());
@@ -146,8 +146,8 @@ public record Claim(
 
     /** Returns a claim by {@code outrider.http} that no offer is behind, to ask the rules for names about it. */
     static Claim published(String host, NodeName node, Instant since, Optional<Instant> gone) {
-        ClaimedHost name = new ClaimedHost(host);
-        Asker label = Asker.label(Section.HTTP, host, Optional.empty());
+        HostNameOrWildcard name = new HostNameOrWildcard(host);
+        Asker label = Asker.label(ServicesYamlSection.HTTP, host, Optional.empty());
         return new Claim(
                 name, 0, node, host, label, Requests.ALL, Guard.NONE, ReplicaMode.UNSAID, Sharing.SHARED, since, gone);
     }
@@ -173,29 +173,29 @@ public record Claim(
         return sharing == Sharing.SHARED;
     }
 
-    public PortOrName place() {
+    public PortOrHostName place() {
         return switch (source()) {
-            case TRAEFIK -> PortOrName.route(host.text(), requests.rule());
-            case OUTRIDER -> hasHost() ? PortOrName.site(host.text()) : PortOrName.port(port);
-            case TCP_ROUTER, CLIENT_CERTIFICATE -> PortOrName.passed(host.text(), port);
+            case TRAEFIK -> PortOrHostName.route(host.text(), requests.rule());
+            case OUTRIDER -> hasHost() ? PortOrHostName.site(host.text()) : PortOrHostName.port(port);
+            case TCP_ROUTER, CLIENT_CERTIFICATE -> PortOrHostName.passed(host.text(), port);
         };
     }
 
     /** Returns the part of this claim that is about that scheme. */
-    public Claim at(EdgeScheme scheme) {
-        Map<EdgeScheme, Integer> priorities = new EnumMap<>(EdgeScheme.class);
+    public Claim at(EntryPointScheme scheme) {
+        Map<EntryPointScheme, Integer> priorities = new EnumMap<>(EntryPointScheme.class);
         Optional.ofNullable(requests.priorities().get(scheme)).ifPresent(priority -> priorities.put(scheme, priority));
         Requests part = new Requests(requests.rule(), requests.all(), requests.whole(), priorities);
         return new Claim(host, port, node, id, asker, part, guard, copies, sharing, since, gone);
     }
 
-    public boolean serves(EdgeScheme scheme) {
+    public boolean serves(EntryPointScheme scheme) {
         return requests.priorities().containsKey(scheme);
     }
 
     /** Returns true if one of the claims is for HTTPS alone, and the other for plain HTTP alone. */
     boolean isAtOtherSchemeThan(Claim other) {
-        Set<EdgeScheme> own = requests.priorities().keySet();
+        Set<EntryPointScheme> own = requests.priorities().keySet();
         return !own.isEmpty()
                 && Collections.disjoint(own, other.requests.priorities().keySet());
     }
@@ -239,11 +239,11 @@ public record Claim(
      * container, such as one that redirects to HTTPS.
      */
     boolean ranksLike(Claim other) {
-        Map<EdgeScheme, Integer> own = requests.priorities();
-        Map<EdgeScheme, Integer> others = other.requests.priorities();
-        EdgeScheme deciding = own.containsKey(EdgeScheme.HTTPS) && others.containsKey(EdgeScheme.HTTPS)
-                ? EdgeScheme.HTTPS
-                : EdgeScheme.HTTP;
+        Map<EntryPointScheme, Integer> own = requests.priorities();
+        Map<EntryPointScheme, Integer> others = other.requests.priorities();
+        EntryPointScheme deciding = own.containsKey(EntryPointScheme.HTTPS) && others.containsKey(EntryPointScheme.HTTPS)
+                ? EntryPointScheme.HTTPS
+                : EntryPointScheme.HTTP;
         return own.containsKey(deciding) && own.get(deciding).equals(others.get(deciding));
     }
 

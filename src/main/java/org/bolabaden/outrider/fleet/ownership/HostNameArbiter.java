@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
@@ -16,7 +16,7 @@ final class HostNameArbiter {
     private final List<Claim> left;
     private final List<NodeName> listed;
     private final DeadAndRenamedNodes nodes;
-    private final List<RejectedClaim> refused = new ArrayList<>();
+    private final List<RejectedHostNameClaim> refused = new ArrayList<>();
 
     /**
      * Prepares the decision on which containers serve one host name.
@@ -30,15 +30,15 @@ final class HostNameArbiter {
         this.nodes = nodes;
     }
 
-    Ownership decide() {
+    HostNameOwnership decide() {
         firstOfItsKind().ifPresent(this::keepOneKind);
-        refuse(new ClaimTakeover(running(), nodes).refusals());
+        refuse(new DeadNodeClaimTakeover(running(), nodes).refusals());
         refuse(waitingForAGuardedOwner());
         List<List<Claim>> groups = new ArrayList<>();
         running().forEach(claim -> enter(claim, groups));
         List<NodeName> turns = turns(groups);
         groups.forEach(twins -> twins.sort(Comparator.comparing(claim -> turns.indexOf(claim.node()))));
-        return new Ownership(groups, refused);
+        return new HostNameOwnership(groups, refused);
     }
 
     /**
@@ -70,14 +70,14 @@ final class HostNameArbiter {
         List<Claim> kind = running().stream()
                 .filter(claim -> claim.source() == first.source())
                 .toList();
-        ClaimTakeover succession = new ClaimTakeover(running(), nodes);
+        DeadNodeClaimTakeover succession = new DeadNodeClaimTakeover(running(), nodes);
         if (!kind.isEmpty() && kind.stream().allMatch(succession::isReplaced)) {
             refuse(succession.refusals());
             left.removeIf(claim -> claim.source() == first.source());
         } else {
             refuse(left.stream()
                     .filter(claim -> claim.source() != first.source())
-                    .map(claim -> RejectedClaim.contested(claim, first, nodes)));
+                    .map(claim -> RejectedHostNameClaim.contested(claim, first, nodes)));
         }
     }
 
@@ -86,7 +86,7 @@ final class HostNameArbiter {
      * let in other visitors. A container that started after it had gone is its replacement. They also stay refused beside a
      * twin or a guarded replacement, which may be younger than they are.
      */
-    private Stream<RejectedClaim> waitingForAGuardedOwner() {
+    private Stream<RejectedHostNameClaim> waitingForAGuardedOwner() {
         return left.stream()
                 .filter(gone -> !gone.runs() && gone.isGuarded())
                 .filter(gone -> replacements(gone).allMatch(Claim::isGuarded))
@@ -94,9 +94,9 @@ final class HostNameArbiter {
                         .filter(claim -> claim.runs() && !claim.node().equals(gone.node()))
                         .filter(claim -> Claim.OLDEST_FIRST.compare(claim, gone) > 0)
                         .filter(claim -> !claim.letsInLike(gone) && losesTo(claim, gone))
-                        .filter(claim -> gone.serves(EdgeScheme.HTTPS) || !claim.serves(EdgeScheme.HTTPS))
+                        .filter(claim -> gone.serves(EntryPointScheme.HTTPS) || !claim.serves(EntryPointScheme.HTTPS))
                         .filter(claim -> replacements(gone).noneMatch(claim::isTwinOf))
-                        .map(claim -> RejectedClaim.contested(
+                        .map(claim -> RejectedHostNameClaim.contested(
                                 claim, replacements(gone).findFirst().orElse(gone), nodes)));
     }
 
@@ -131,12 +131,12 @@ final class HostNameArbiter {
     private void enter(Claim claim, List<List<Claim>> groups) {
         Optional<Claim> plainHolder = groups.stream()
                 .map(List::getFirst)
-                .filter(first -> claim.serves(EdgeScheme.HTTPS) && !first.serves(EdgeScheme.HTTPS))
+                .filter(first -> claim.serves(EntryPointScheme.HTTPS) && !first.serves(EntryPointScheme.HTTPS))
                 .filter(first -> !joins(claim, first) && losesTo(claim, first))
                 .findFirst();
         if (plainHolder.isPresent()) {
-            refused.add(RejectedClaim.contestedForPlainHttp(claim, plainHolder.get()));
-            enter(claim.at(EdgeScheme.HTTPS), groups);
+            refused.add(RejectedHostNameClaim.contestedForPlainHttp(claim, plainHolder.get()));
+            enter(claim.at(EntryPointScheme.HTTPS), groups);
             return;
         }
         Optional<List<Claim>> twins =
@@ -150,7 +150,7 @@ final class HostNameArbiter {
                 .filter(first -> losesTo(claim, first))
                 .findFirst()
                 .ifPresentOrElse(
-                        first -> refused.add(RejectedClaim.contested(claim, first, nodes)),
+                        first -> refused.add(RejectedHostNameClaim.contested(claim, first, nodes)),
                         () -> groups.add(new ArrayList<>(List.of(claim))));
     }
 
@@ -177,8 +177,8 @@ final class HostNameArbiter {
                 .toList();
     }
 
-    private void refuse(Stream<RejectedClaim> refusals) {
-        for (RejectedClaim refusal : refusals.toList()) {
+    private void refuse(Stream<RejectedHostNameClaim> refusals) {
+        for (RejectedHostNameClaim refusal : refusals.toList()) {
             if (left.removeIf(refusal.claim()::equals)) {
                 refused.add(refusal);
             }

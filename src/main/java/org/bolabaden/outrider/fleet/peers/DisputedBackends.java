@@ -29,7 +29,7 @@ public record DisputedBackends(Set<BackendId> down, Set<BackendId> up) {
     public static DisputedBackends between(
             Peers before,
             Peers after,
-            CheckAssignment assignment,
+            HealthCheckAssignment assignment,
             Function<BackendId, Optional<BackendVerdict.Status>> own) {
         Set<BackendId> down = new HashSet<>();
         Set<BackendId> up = new HashSet<>();

@@ -18,14 +18,14 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.KnownNodes;
+import org.bolabaden.outrider.config.registry.ObservedNodeAddresses;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.files.StateWriter;
+import org.bolabaden.outrider.support.files.MonitoredStateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -45,7 +45,7 @@ public final class Membership {
     private final EventSink events;
     private final InstantSource clock;
     private final MemberListFile file;
-    private final StateWriter stateWriter;
+    private final MonitoredStateWriter stateWriter;
     private final LastIncomingPolls calls = new LastIncomingPolls();
     // The nodes that still answered when they left the list, each with the time until which it may call unremarked.
     private final Map<NodeName, Instant> leaving = new ConcurrentHashMap<>();
@@ -58,7 +58,7 @@ public final class Membership {
     /**
      * What the membership reads and uses.
      *
-     * @param machine reads the addresses of this machine, in the spelling of {@link KnownNodes#plain}
+     * @param machine reads the addresses of this machine, in the spelling of {@link ObservedNodeAddresses#plain}
      * @param disk runs the writes of the state file, one after the other
      * @param changed is run when the roster has changed, and must not block
      */
@@ -71,7 +71,7 @@ public final class Membership {
         this.events = events;
         this.clock = clock;
         this.file = new MemberListFile(stateDirectory);
-        this.stateWriter = new StateWriter(events, "after a restart, the removed nodes would not be known");
+        this.stateWriter = new MonitoredStateWriter(events, "after a restart, the removed nodes would not be known");
         this.settings = settings;
         this.ownAddresses = inputs.machine().get();
         this.roster = read();
@@ -107,7 +107,7 @@ public final class Membership {
         settings.peers().list().stream()
                 .filter(peer -> !peer.node().couldBe(self))
                 .forEach(peer -> listed.putIfAbsent(
-                        peer.node(), KnownNodes.plain(Endpoint.of(peer.url()).host())));
+                        peer.node(), ObservedNodeAddresses.plain(Endpoint.of(peer.url()).host())));
         if (!listed.equals(before.listed()) || !own.equals(before.ownEntry())) {
             readAddresses();
         }
@@ -124,7 +124,7 @@ public final class Membership {
     }
 
     private static String host(Node node) {
-        return KnownNodes.plain(node.address().orElse(node.name().value()));
+        return ObservedNodeAddresses.plain(node.address().orElse(node.name().value()));
     }
 
     /** Reads this machine's addresses again. */
@@ -253,7 +253,7 @@ public final class Membership {
     }
 
     /** Returns what is known of the fleet's machines. It reads this machine's addresses anew. */
-    public KnownNodes known() {
+    public ObservedNodeAddresses known() {
         readAddresses();
         MemberList now = roster;
         Map<NodeName, Set<String>> addresses = new HashMap<>(now.addresses());
@@ -265,7 +265,7 @@ public final class Membership {
         Set<NodeName> alive = new HashSet<>(inputs.fleet().get().alive());
         alive.addAll(callers.keySet());
         alive.add(self);
-        return new KnownNodes(addresses, callers, alive, now.removed());
+        return new ObservedNodeAddresses(addresses, callers, alive, now.removed());
     }
 
     /** Returns the addresses of former nodes whose Traefik may still pass strangers' connections to this node. */

@@ -10,19 +10,19 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.CertificateReport;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.gone.GoneReport;
-import org.bolabaden.outrider.fleet.holder.HolderReport;
+import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
+import org.bolabaden.outrider.fleet.gone.GoneServicesReport;
+import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
 import org.bolabaden.outrider.fleet.routing.ServiceContainers;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.health.verdicts.StatusSummary;
-import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.health.verdicts.BackendStatusSummary;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
 /**
  * What a node tells its peers about itself. Immutable.
@@ -65,19 +65,19 @@ public record NodeReport(
         LocalDrains drains,
         Map<DrainId, RemainingSessions> left,
         Map<NodeName, Boolean> sees,
-        Optional<NodeOffers> offers,
-        List<PublishedService> containers,
+        Optional<NodeRouteAdvertisement> offers,
+        List<PublishedPortService> containers,
         Map<String, String> deadProxies,
         Set<String> healthyRoutes,
-        Optional<CertificateReport> certificates,
+        Optional<NodeCertificateInventory> certificates,
         Optional<RegistryVersion> edition,
         ClaimAgeReport ages,
-        List<HostNameFault> faults,
-        GoneReport gone,
+        List<SiteRequestPathFault> faults,
+        GoneServicesReport gone,
         List<String> addresses,
         Set<String> interfaces,
-        Optional<HolderReport> holders,
-        List<ReceiverReport> receivers,
+        Optional<RouteHolderElectionReport> holders,
+        List<AlertDeliveryReport> receivers,
         ServiceContainers runs,
         Set<String> ejected) {
     public NodeReport {
@@ -121,7 +121,7 @@ public record NodeReport(
                 Optional.empty(),
                 ClaimAgeReport.NONE,
                 List.of(),
-                GoneReport.NONE,
+                GoneServicesReport.NONE,
                 List.of(),
                 Set.of(),
                 Optional.empty(),
@@ -140,7 +140,7 @@ public record NodeReport(
     }
 
     /** Returns a copy with these offers, published services and dead proxies. */
-    public NodeReport offering(Optional<NodeOffers> now, List<PublishedService> published, Map<String, String> dead) {
+    public NodeReport offering(Optional<NodeRouteAdvertisement> now, List<PublishedPortService> published, Map<String, String> dead) {
         return NodeReportBuilder.of(this, copy -> {
             copy.offers = now;
             copy.containers = published;
@@ -154,7 +154,7 @@ public record NodeReport(
     }
 
     /** Returns a copy with these faults of names. */
-    public NodeReport withFaults(List<HostNameFault> found) {
+    public NodeReport withFaults(List<SiteRequestPathFault> found) {
         return NodeReportBuilder.of(this, copy -> copy.faults = found);
     }
 
@@ -169,17 +169,17 @@ public record NodeReport(
     }
 
     /** Returns a copy with these holders. */
-    public NodeReport keeping(HolderReport stored) {
+    public NodeReport keeping(RouteHolderElectionReport stored) {
         return NodeReportBuilder.of(this, copy -> copy.holders = Optional.of(stored));
     }
 
     /** Returns a copy with these reports on receivers. */
-    public NodeReport withReceivers(List<ReceiverReport> own) {
+    public NodeReport withReceivers(List<AlertDeliveryReport> own) {
         return NodeReportBuilder.of(this, copy -> copy.receivers = own);
     }
 
     /** Returns a copy with these gone names. */
-    public NodeReport missing(GoneReport names) {
+    public NodeReport missing(GoneServicesReport names) {
         return NodeReportBuilder.of(this, copy -> copy.gone = names);
     }
 
@@ -194,7 +194,7 @@ public record NodeReport(
     }
 
     /** Returns a copy with these certificates. */
-    public NodeReport holding(Optional<CertificateReport> held) {
+    public NodeReport holding(Optional<NodeCertificateInventory> held) {
         return NodeReportBuilder.of(this, copy -> copy.certificates = held);
     }
 
@@ -220,7 +220,7 @@ public record NodeReport(
             Registry registry,
             Instant loaded,
             Optional<String> isolated,
-            StatusSummary health,
+            BackendStatusSummary health,
             LocalDrains drains,
             Map<DrainId, RemainingSessions> left,
             Peers fleet) {
@@ -247,7 +247,7 @@ public record NodeReport(
      * backends that this node is assigned to check, and rounded numbers of sessions. It omits which peers are reached,
      * since the store shows that itself.
      */
-    public NodeReport forMany(CheckAssignment duties) {
+    public NodeReport forMany(HealthCheckAssignment duties) {
         Map<BackendId, BackendVerdict.Status> observed = new HashMap<>(notUp);
         observed.keySet().removeIf(backend -> !duties.observes(backend));
         Map<DrainId, RemainingSessions> rounded = new HashMap<>();

@@ -8,18 +8,18 @@ import java.util.function.Consumer;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.CertificateReport;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.gone.GoneReport;
-import org.bolabaden.outrider.fleet.holder.HolderReport;
+import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
+import org.bolabaden.outrider.fleet.gone.GoneServicesReport;
+import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
 import org.bolabaden.outrider.fleet.routing.ServiceContainers;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
 /** The parts of a {@link NodeReport} that a copy may change. */
 final class NodeReportBuilder {
@@ -28,21 +28,21 @@ final class NodeReportBuilder {
     LocalDrains drains;
     Map<DrainId, RemainingSessions> left;
     Map<NodeName, Boolean> sees;
-    Optional<NodeOffers> offers;
-    List<PublishedService> containers;
+    Optional<NodeRouteAdvertisement> offers;
+    List<PublishedPortService> containers;
     Map<String, String> deadProxies;
     Set<String> healthyRoutes;
-    Optional<CertificateReport> certificates;
+    Optional<NodeCertificateInventory> certificates;
     Optional<RegistryVersion> edition;
     ClaimAgeReport ages;
-    List<HostNameFault> faults;
-    GoneReport gone;
+    List<SiteRequestPathFault> faults;
+    GoneServicesReport gone;
     List<String> addresses;
     Set<String> interfaces;
-    Optional<HolderReport> holders;
+    Optional<RouteHolderElectionReport> holders;
     ServiceContainers runs;
     Set<String> ejected;
-    List<ReceiverReport> receivers;
+    List<AlertDeliveryReport> receivers;
 
     private NodeReportBuilder(NodeReport original) {
         node = original.node();

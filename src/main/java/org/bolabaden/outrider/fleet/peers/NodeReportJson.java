@@ -19,21 +19,21 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.KnownNodes;
+import org.bolabaden.outrider.config.registry.ObservedNodeAddresses;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.CertificateReportJson;
-import org.bolabaden.outrider.fleet.discovery.offers.OffersJson;
+import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventoryJson;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisementJson;
 import org.bolabaden.outrider.fleet.docker.ReplicaContainerInfo;
 import org.bolabaden.outrider.fleet.docker.services.PublishedServicesJson;
-import org.bolabaden.outrider.fleet.gone.GoneReport;
-import org.bolabaden.outrider.fleet.gone.GoneReportJson;
+import org.bolabaden.outrider.fleet.gone.GoneServicesReport;
+import org.bolabaden.outrider.fleet.gone.GoneServicesReportJson;
 import org.bolabaden.outrider.fleet.routing.ServiceContainers;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReportJson;
 import org.bolabaden.outrider.fleet.routing.reports.HolderReportJson;
 import org.bolabaden.outrider.health.drain.Drain;
-import org.bolabaden.outrider.health.drain.DrainClock;
+import org.bolabaden.outrider.health.drain.DrainExpiryClock;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.DrainJson;
 import org.bolabaden.outrider.health.drain.DrainTarget;
@@ -41,13 +41,13 @@ import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.JsonRecords;
 import org.bolabaden.outrider.support.json.JsonTrees;
-import org.bolabaden.outrider.support.json.SkippableRecord;
+import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 import org.bolabaden.outrider.support.observe.PrintableText;
@@ -78,11 +78,11 @@ public record NodeReportJson(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FaultJson> faults,
         Optional<String> edition,
         Optional<JsonNode> certificates,
-        Optional<GoneReportJson> gone,
+        Optional<GoneServicesReportJson> gone,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> addresses,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> interfaces,
         Optional<HolderReportJson> holders,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ReceiverReportJson> receivers,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AlertDeliveryReportJson> receivers,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Runs> runs,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ejected)
         implements JsonRecord {
@@ -105,7 +105,7 @@ public record NodeReportJson(
 
     record Backends(int total, List<NotUp> notUp) {}
 
-    record NotUp(String backend, String status) implements SkippableRecord {}
+    record NotUp(String backend, String status) implements SkipIfInvalidRecord {}
 
     record FaultJson(
             String host,
@@ -116,9 +116,9 @@ public record NodeReportJson(
             String why,
             String next,
             boolean outage)
-            implements SkippableRecord {
+            implements SkipIfInvalidRecord {
 
-        static FaultJson of(HostNameFault name) {
+        static FaultJson of(SiteRequestPathFault name) {
             RequestPathStepFault fault = name.fault();
             return new FaultJson(
                     name.host(),
@@ -132,14 +132,14 @@ public record NodeReportJson(
         }
 
         /** Returns the fault, unless it is of a step that a later release has added. */
-        Optional<HostNameFault> toFault() {
+        Optional<SiteRequestPathFault> toFault() {
             return LowerCaseEnum.of(RequestPathStep.values(), step)
-                    .map(known -> new HostNameFault(
+                    .map(known -> new SiteRequestPathFault(
                             host, service, new RequestPathStepFault(known, kind, title, why, next, outage)));
         }
     }
 
-    record Runs(String service, String container, Optional<String> image) implements SkippableRecord {
+    record Runs(String service, String container, Optional<String> image) implements SkipIfInvalidRecord {
         static List<Runs> of(ServiceContainers own) {
             return new TreeMap<>(own.byService())
                     .entrySet().stream()
@@ -194,19 +194,19 @@ public record NodeReportJson(
                 DrainJson.undrained(view.drains()),
                 sorted(view.left(), InForce::of),
                 peers,
-                view.offers().map(offers -> tree(offers, OffersJson::write)),
+                view.offers().map(offers -> tree(offers, NodeRouteAdvertisementJson::write)),
                 tree(view.ages(), ClaimAgeReportJson::write),
                 containers,
                 new TreeMap<>(view.deadProxies()),
                 view.healthyRoutes().stream().sorted().toList(),
                 view.faults().stream().limit(MAX_FAULTS).map(FaultJson::of).toList(),
                 view.edition().map(RegistryVersion::toString),
-                view.certificates().map(held -> tree(held, CertificateReportJson::write)),
-                view.gone().equals(GoneReport.NONE) ? Optional.empty() : Optional.of(GoneReportJson.of(view.gone())),
+                view.certificates().map(held -> tree(held, NodeCertificateInventoryJson::write)),
+                view.gone().equals(GoneServicesReport.NONE) ? Optional.empty() : Optional.of(GoneServicesReportJson.of(view.gone())),
                 view.addresses().stream().limit(MAX_ADDRESSES).toList(),
                 view.interfaces().stream().sorted().toList(),
                 view.holders().map(HolderReportJson::of),
-                view.receivers().stream().map(ReceiverReportJson::of).toList(),
+                view.receivers().stream().map(AlertDeliveryReportJson::of).toList(),
                 Runs.of(view.runs()),
                 view.ejected().stream().sorted().toList());
     }
@@ -273,21 +273,21 @@ public record NodeReportJson(
                 drainsOf(author),
                 left,
                 sees,
-                discovered.flatMap(OffersJson::read),
+                discovered.flatMap(NodeRouteAdvertisementJson::read),
                 PublishedServicesJson.read(containers),
                 Stream.of("HAProxy", "Traefik")
                         .filter(deadProxies::containsKey)
                         .collect(Collectors.toMap(
                                 proxy -> proxy, proxy -> printable(deadProxies.getOrDefault(proxy, "")))),
                 Set.copyOf(vouched),
-                certificates.flatMap(CertificateReportJson::read),
+                certificates.flatMap(NodeCertificateInventoryJson::read),
                 edition.flatMap(RegistryVersion::read),
                 ClaimAgeReportJson.read(ages),
                 faults.stream()
                         .limit(MAX_FAULTS)
                         .flatMap(one -> one.toFault().stream())
                         .toList(),
-                gone.map(GoneReportJson::toReport).orElse(GoneReport.NONE),
+                gone.map(GoneServicesReportJson::toReport).orElse(GoneServicesReport.NONE),
                 addresses.stream()
                         .limit(MAX_ADDRESSES)
                         .filter(HostName::isAddress)
@@ -295,10 +295,10 @@ public record NodeReportJson(
                 interfaces.stream()
                         .limit(MAX_INTERFACES)
                         .filter(HostName::isAddress)
-                        .map(KnownNodes::plain)
+                        .map(ObservedNodeAddresses::plain)
                         .collect(Collectors.toSet()),
                 holders.map(HolderReportJson::toReport),
-                receivers.stream().map(ReceiverReportJson::toReport).toList(),
+                receivers.stream().map(AlertDeliveryReportJson::toReport).toList(),
                 Runs.toContainers(runs),
                 Set.copyOf(ejected));
     }
@@ -335,7 +335,7 @@ public record NodeReportJson(
         return new LocalDrains(
                 new Drains(made),
                 undrained.stream().map(DrainJson.Id::toId).collect(Collectors.toSet()),
-                clock.map(DrainClock::showing).orElse(DrainClock.OURS));
+                clock.map(DrainExpiryClock::showing).orElse(DrainExpiryClock.OURS));
     }
 
     /** Returns the detail of a problem document (RFC 9457) on one line; empty if the bytes are no such document. */

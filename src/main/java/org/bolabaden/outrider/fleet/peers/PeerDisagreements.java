@@ -85,7 +85,7 @@ public record PeerDisagreements(Map<Topic, Since> open) {
      * @param assignment a peer's verdicts are compared only for the backends that it observes
      */
     public Step look(
-            NodeReport own, Collection<Backend> backends, Peers fleet, CheckAssignment assignment, Instant now) {
+            NodeReport own, Collection<Backend> backends, Peers fleet, HealthCheckAssignment assignment, Instant now) {
         Map<Topic, Since> next = new HashMap<>();
         List<Event> events = new ArrayList<>();
         present(own, backends, fleet, assignment).forEach((topic, words) -> {
@@ -132,7 +132,7 @@ public record PeerDisagreements(Map<Topic, Since> open) {
     }
 
     private static Map<Topic, String> present(
-            NodeReport own, Collection<Backend> backends, Peers fleet, CheckAssignment assignment) {
+            NodeReport own, Collection<Backend> backends, Peers fleet, HealthCheckAssignment assignment) {
         Map<Topic, String> found = new TreeMap<>();
         for (Peer member : fleet.members()) {
             // An isolated node is not compared: it sees every backend down, and reports its isolation itself.
@@ -148,7 +148,7 @@ public record PeerDisagreements(Map<Topic, Since> open) {
     private static void compare(
             NodeReport own,
             Collection<Backend> backends,
-            CheckAssignment assignment,
+            HealthCheckAssignment assignment,
             NodeReport peer,
             Map<Topic, String> found) {
         if (!peer.registry().equals(own.registry())) {

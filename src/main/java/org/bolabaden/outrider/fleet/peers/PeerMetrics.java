@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import org.bolabaden.outrider.support.observe.SampledMeters;
+import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 
 /**
  * Exports the state of the peers to Prometheus: {@code outrider_peer_up{peer}}, and for peers that answer
@@ -27,7 +27,7 @@ record PeerMetrics(
         Supplier<PeerDisagreements> discord,
         BooleanSupplier storeReached,
         LongSupplier observed) {
-    void register(SampledMeters meters) {
+    void register(DynamicSeriesMeters meters) {
         meters.gauges(
                 "outrider.peer.up",
                 "1 while the sidecar of that node answers.",

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.PeerStore;
+import org.bolabaden.outrider.config.registry.settings.SharedStoreSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
@@ -30,7 +30,7 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
     private static final long SOON_MILLIS = 50;
 
     private final Vertx vertx;
-    private final PeerStage.Inputs inputs;
+    private final PeerReportStage.Inputs inputs;
     private final EventSink events;
     private final InstantSource clock;
     private final Consumer<UnaryOperator<Peers>> change;
@@ -51,7 +51,7 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
      */
     PeerStoreSync(
             Vertx vertx,
-            PeerStage.Inputs inputs,
+            PeerReportStage.Inputs inputs,
             EventSink events,
             InstantSource clock,
             Consumer<UnaryOperator<Peers>> change) {
@@ -88,15 +88,15 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
         share();
     }
 
-    private PeerStoreClient openClient(NodeSettings.Peers peers, PeerStore store, NodeName self) {
+    private PeerStoreClient openClient(NodeSettings.Peers peers, SharedStoreSettings store, NodeName self) {
         return switch (store) {
-            case PeerStore.Redis redis ->
+            case SharedStoreSettings.Redis redis ->
                 new RedisPeerStore(vertx, redis, peers.interval(), self, () -> address(redis), this);
-            case PeerStore.Etcd etcd -> new EtcdPeerStore(vertx, etcd, peers.interval(), self, this);
+            case SharedStoreSettings.Etcd etcd -> new EtcdPeerStore(vertx, etcd, peers.interval(), self, this);
         };
     }
 
-    private Optional<Endpoint> address(PeerStore.Redis redis) {
+    private Optional<Endpoint> address(SharedStoreSettings.Redis redis) {
         return redis.address().or(() -> inputs.primaries().apply(redis.service()));
     }
 
@@ -115,7 +115,7 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
         synchronized (this) {
             open = line;
         }
-        CheckSharingStage sharing = inputs.sharing().get();
+        HealthCheckSharingStage sharing = inputs.sharing().get();
         if (open != null && sharing.isChecking()) {
             open.carrier().publish(sharing.telling(inputs.own().get()));
         }

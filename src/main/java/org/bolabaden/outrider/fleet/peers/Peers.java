@@ -13,16 +13,16 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.gone.GoneReport;
-import org.bolabaden.outrider.fleet.holder.HolderReport;
-import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
+import org.bolabaden.outrider.fleet.gone.GoneServicesReport;
+import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
+import org.bolabaden.outrider.fleet.holder.PeerElectionReports;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainId;
-import org.bolabaden.outrider.health.drain.DrainSource;
+import org.bolabaden.outrider.health.drain.PeerDrainSupplier;
 import org.bolabaden.outrider.health.drain.Drains;
 
 /**
@@ -30,7 +30,7 @@ import org.bolabaden.outrider.health.drain.Drains;
  *
  * <p>The last report of a silent peer still holds: a drain does not end because the node that made it is out of reach.
  */
-public final class Peers implements DrainSource {
+public final class Peers implements PeerDrainSupplier {
     /** The peers of a node that is alone. */
     public static final Peers NONE = new Peers(Map.of(), false);
 
@@ -224,8 +224,8 @@ public final class Peers implements DrainSource {
     }
 
     /** Returns the Traefik routes offered by each peer that was heard since this process began. */
-    public Map<NodeName, Optional<NodeOffers>> offers() {
-        Map<NodeName, Optional<NodeOffers>> all = new LinkedHashMap<>();
+    public Map<NodeName, Optional<NodeRouteAdvertisement>> offers() {
+        Map<NodeName, Optional<NodeRouteAdvertisement>> all = new LinkedHashMap<>();
         members.forEach((node, member) -> member.heardView().ifPresent(view -> all.put(node, view.offers())));
         return all;
     }
@@ -248,7 +248,7 @@ public final class Peers implements DrainSource {
     public LatestPeerReports facts() {
         Map<NodeName, ClaimAgeReport> ages = new LinkedHashMap<>();
         members.forEach((node, member) -> member.heardView().ifPresent(view -> ages.put(node, view.ages())));
-        Map<NodeName, GoneReport> gone = new LinkedHashMap<>();
+        Map<NodeName, GoneServicesReport> gone = new LinkedHashMap<>();
         members.forEach((node, member) -> member.heardView().ifPresent(view -> gone.put(node, view.gone())));
         return new LatestPeerReports(
                         offers(),
@@ -264,10 +264,10 @@ public final class Peers implements DrainSource {
                 .with(holders());
     }
 
-    private PeerHolderReports holders() {
-        Map<NodeName, Optional<HolderReport>> reports = new LinkedHashMap<>();
+    private PeerElectionReports holders() {
+        Map<NodeName, Optional<RouteHolderElectionReport>> reports = new LinkedHashMap<>();
         members.forEach((node, member) -> member.heardView().ifPresent(view -> reports.put(node, view.holders())));
-        return new PeerHolderReports(
+        return new PeerElectionReports(
                 reports,
                 those(member -> member.answersDirectly()
                         || (member.up() && member.relay().isPresent())),
@@ -279,19 +279,19 @@ public final class Peers implements DrainSource {
     }
 
     /** Returns the published containers of each peer that was heard since this process began. */
-    public Map<NodeName, List<PublishedService>> containers() {
-        Map<NodeName, List<PublishedService>> all = new LinkedHashMap<>();
+    public Map<NodeName, List<PublishedPortService>> containers() {
+        Map<NodeName, List<PublishedPortService>> all = new LinkedHashMap<>();
         members.forEach((node, member) -> member.heardView().ifPresent(view -> all.put(node, view.containers())));
         return all;
     }
 
     /** Returns what each peer that answers says about that receiver, by the peer's name. */
-    public Map<String, ReceiverReport> reportsOn(String receiver) {
-        Map<String, ReceiverReport> all = new LinkedHashMap<>();
+    public Map<String, AlertDeliveryReport> reportsOn(String receiver) {
+        Map<String, AlertDeliveryReport> all = new LinkedHashMap<>();
         members.forEach((node, member) -> member.heardView().filter(_ -> member.up()).stream()
                 .flatMap(view -> view.receivers().stream())
                 .filter(report -> report.receiver().equals(receiver))
-                .forEach(report -> all.merge(node.value(), report, ReceiverReport::and)));
+                .forEach(report -> all.merge(node.value(), report, AlertDeliveryReport::and)));
         return all;
     }
 

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.fleet.peers;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.settings.PeerStore;
+import org.bolabaden.outrider.config.registry.settings.SharedStoreSettings;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.redis.RedisRefusedException;
+import org.bolabaden.outrider.support.redis.RedisErrorReplyException;
 
 /** Interprets the errors of a Redis that serves as the peers' store. Pure. */
 final class RedisStoreFailures {
@@ -31,9 +31,9 @@ final class RedisStoreFailures {
     }
 
     /** Returns the failure's message with a remedy. */
-    static String told(Throwable failure, PeerStore.Redis settings) {
+    static String told(Throwable failure, SharedStoreSettings.Redis settings) {
         String remedy =
-                switch (failure instanceof RedisRefusedException refused ? refused.code() : "") {
+                switch (failure instanceof RedisErrorReplyException refused ? refused.code() : "") {
                     case "MOVED", "CROSSSLOT" ->
                         "Redis Cluster needs the same hash tag on all keys, so set prefix: \"{outrider}:\""
                                 + " on all nodes";

@@ -3,7 +3,7 @@
  * {@link org.bolabaden.outrider.fleet.peers.NodeReport}: its drains, the backends that it sees down, the registry that it
  * serves, and whether it is isolated. With discovery, a node whose offers change answers at once. In come the peers'
  * answers and failures; out go {@link org.bolabaden.outrider.fleet.peers.Peers}, an immutable snapshot, and drains for the
- * plan. {@link org.bolabaden.outrider.fleet.peers.PeerExchange} sends the requests, or a store carries the reports. Nothing
+ * plan. {@link org.bolabaden.outrider.fleet.peers.PeerReportCollector} sends the requests, or a store carries the reports. Nothing
  * here decides which backend serves, and losing all peers changes nothing.
  */
 @NullMarked

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.settings.TcpBindAddresses;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.support.process.SocketOwners;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -31,7 +31,7 @@ final class BindablePorts {
     BindablePorts(SavedContainersFile saved) {
         ofPrograms = saved.services().values().stream()
                 .flatMap(List::stream)
-                .map(PublishedService::port)
+                .map(PublishedPortService::port)
                 .filter(port -> !saved.ports().contains(port))
                 .collect(Collectors.toCollection(HashSet::new));
     }

@@ -9,108 +9,108 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.LocalRouteOffers;
+import org.bolabaden.outrider.fleet.discovery.LocalAdvertisedRoutes;
 import org.bolabaden.outrider.fleet.discovery.PassthroughInputAdapter;
-import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAddressTransitions;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughOffers;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughOutages;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoutes;
-import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
-import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
-import org.bolabaden.outrider.fleet.gone.GoneNames;
-import org.bolabaden.outrider.fleet.gone.GoneNamesEvaluation;
+import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
+import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.gone.GoneServicesEvaluation;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
-import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
+import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.services.ActiveCopyAssignment;
-import org.bolabaden.outrider.fleet.routing.services.HostOwners;
-import org.bolabaden.outrider.fleet.routing.services.LabelledServices;
+import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
+import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
-import org.bolabaden.outrider.fleet.routing.services.RoutedClaims;
+import org.bolabaden.outrider.fleet.routing.services.RouteClaimOutcomes;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 
 /** The steps of {@link FleetRouting} that let the claims compete, and make services of the winners. Pure. */
 record ClaimResolutionSteps(
         FleetRoutingInput facts,
-        RoutingCarryOver memory,
+        PreviousRoutingState memory,
         Configuration files,
         ConfiguredNodes members,
         RoutingStepCache steps) {
 
     private record Passed(List<PassthroughService> services) {}
 
-    HostOwners owners(
-            HopSelector choices,
-            FleetClaims claims,
+    HostNameOwners owners(
+            ForwardingMethodSelector choices,
+            FleetRouteClaims claims,
             DeadAndRenamedNodes nodes,
-            GoneNameLedger ledger,
+            GoneServiceLedger ledger,
             ElectionOutcome holdings) {
         long forgotten = claims.forgotten(facts.now());
         return steps.of(
-                HostOwners.class,
+                HostNameOwners.class,
                 List.of(files, choices.offers(), claims, nodes, forgotten, ledger.missing(), holdings),
-                () -> HostOwners.of(files.registry(), choices.offers(), claims, nodes, ledger, holdings, facts.now()));
+                () -> HostNameOwners.of(files.registry(), choices.offers(), claims, nodes, ledger, holdings, facts.now()));
     }
 
-    LabelledServices labelled(FleetOffers offers, HostOwners owners, ElectionOutcome holdings, GoneNameLedger ledger) {
+    ServicesFromOutriderLabels labelled(FleetAdvertisedRoutes offers, HostNameOwners owners, ElectionOutcome holdings, GoneServiceLedger ledger) {
         SavedContainersFile known = SavedContainersFile.binding(
                 offers.containers(), memory.ports, facts.own().freePorts());
         return steps.of(
-                LabelledServices.class,
+                ServicesFromOutriderLabels.class,
                 List.of(files, known, owners, holdings, ledger.missing()),
-                () -> LabelledServices.of(
+                () -> ServicesFromOutriderLabels.of(
                         files, members.self(), known, owners.ownership(), holdings, ledger.stopping()));
     }
 
     DiscoveredState state(
-            LabelledServices labelled,
+            ServicesFromOutriderLabels labelled,
             NodeAddressTransitions moves,
-            HopSelector choices,
-            HostOwners owners,
-            LocalRouteOffers own,
+            ForwardingMethodSelector choices,
+            HostNameOwners owners,
+            LocalAdvertisedRoutes own,
             ActiveCopyAssignment turns) {
-        SharedServices.Input known = new SharedServices.Input(
+        DiscoveredServicesMergeResult.Input known = new DiscoveredServicesMergeResult.Input(
                 moves.offers(), own.containers(), choices.known(), facts.own().authorities(), turns.nodes());
         return steps.of(DiscoveredState.class, List.of(labelled.files(), choices, owners, known, turns), () -> {
             Registry registry = labelled.files().registry();
             SharedRoutes routes = SharedRoutes.of(owners.routes(), owners.ownership(), registry);
-            SharedServices shared = turns.addTo(
-                    SharedServices.of(files.settings(), registry, known, choices, routes), labelled.names());
+            DiscoveredServicesMergeResult shared = turns.addTo(
+                    DiscoveredServicesMergeResult.of(files.settings(), registry, known, choices, routes), labelled.names());
             return DiscoveredState.of(labelled.files(), known, choices, shared, memory.state, facts.now());
         });
     }
 
     PassthroughRouting passed(
             Optional<LocalSniClaims> ownNames,
-            FleetOffers offers,
-            HostOwners owners,
-            LabelledServices labelled,
-            HopSelector choices,
+            FleetAdvertisedRoutes offers,
+            HostNameOwners owners,
+            ServicesFromOutriderLabels labelled,
+            ForwardingMethodSelector choices,
             ElectionOutcome holdings) {
         Set<DrainTarget> drained =
                 facts.drains().all().stream().map(Drain::target).collect(Collectors.toSet());
-        PassthroughOutages outages = new PassthroughOutages(
+        UnavailablePassthroughReplicas outages = new UnavailablePassthroughReplicas(
                 drained,
                 facts.links().dead().keySet(),
                 facts.passing().portTests().silent(),
                 owners.waiting(),
                 holdings);
-        Optional<PassthroughOffers> dated =
-                Optional.ofNullable(offers.routes().get(members.self())).map(NodeOffers::passed);
+        Optional<PassthroughAdvertisement> dated =
+                Optional.ofNullable(offers.routes().get(members.self())).map(NodeRouteAdvertisement::passed);
         Configuration all = labelled.files();
         Set<String> former = facts.peers().formerNodes();
         return steps.of(
                 PassthroughRouting.class,
                 List.of(ownNames, dated, all, choices, facts.passing(), outages, former),
                 () -> {
-                    PassthroughOffers ranked = dated.orElse(PassthroughOffers.NONE);
+                    PassthroughAdvertisement ranked = dated.orElse(PassthroughAdvertisement.NONE);
                     // A host that a container has won by outrider.http is not passed through, like one of
                     // services.yaml.
                     boolean taken = ranked.claims().stream()
@@ -136,16 +136,16 @@ record ClaimResolutionSteps(
         return steps.of(Passed.class, List.of(passed, state), named).services();
     }
 
-    GoneNamesEvaluation gone(
-            FleetClaims claims,
+    GoneServicesEvaluation gone(
+            FleetRouteClaims claims,
             DiscoveredState state,
-            HostOwners owners,
-            LabelledServices labelled,
+            HostNameOwners owners,
+            ServicesFromOutriderLabels labelled,
             List<PassthroughService> passed,
-            GoneNameLedger ledger,
+            GoneServiceLedger ledger,
             ElectionOutcome holdings) {
         Set<NodeName> unanswered = facts.peers().unanswered();
-        GoneNames before = memory.gone.names().orElse(GoneNames.NONE);
+        GoneServices before = memory.gone.names().orElse(GoneServices.NONE);
         List<Object> inputs = List.of(
                 claims,
                 state,
@@ -159,10 +159,10 @@ record ClaimResolutionSteps(
                 before,
                 memory.gone.expired(facts.now()));
         return steps.of(
-                GoneNamesEvaluation.class,
+                GoneServicesEvaluation.class,
                 inputs,
-                () -> GoneNamesEvaluation.of(
-                        new RoutedClaims(state, owners, labelled, passed, holdings)
+                () -> GoneServicesEvaluation.of(
+                        new RouteClaimOutcomes(state, owners, labelled, passed, holdings)
                                 .input(claims, files.registry(), facts.drains(), unanswered),
                         ledger,
                         before,

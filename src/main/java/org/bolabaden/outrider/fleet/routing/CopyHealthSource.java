@@ -10,8 +10,8 @@ import java.util.function.Function;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.fleet.holder.CopyEligibility;
-import org.bolabaden.outrider.fleet.ownership.PortOrName;
+import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
+import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -22,13 +22,13 @@ public final class CopyHealthSource {
     private CopyHealthSource() {}
 
     /** Returns the state of each copy of that decision which has been checked. One that is held for flapping answers, and so is up. */
-    public static Map<CopyEligibility.Of, CopyEligibility> of(
+    public static Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> of(
             RoutingDecision decided,
             Function<BackendId, Optional<BackendVerdict>> verdicts,
             Drains drains,
             Instant now) {
         Registry registry = decided.running().registry();
-        Map<CopyEligibility.Of, CopyEligibility> states = new HashMap<>();
+        Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> states = new HashMap<>();
         registry.services().values().stream()
                 .filter(service -> service.copies().standsIn())
                 .forEach(service -> {
@@ -39,7 +39,7 @@ public final class CopyHealthSource {
                         verdicts.apply(backend.id())
                                 .flatMap(verdict -> state(verdict.status(), drained))
                                 .ifPresent(state -> states.merge(
-                                        new CopyEligibility.Of(PortOrName.of(service), backend.node()),
+                                        new ActiveCopyEligibility.Of(PortOrHostName.of(service), backend.node()),
                                         state,
                                         BinaryOperator.minBy(Comparator.naturalOrder())));
                     }
@@ -50,8 +50,8 @@ public final class CopyHealthSource {
                 .forEach(copies -> copies.all()
                         .forEach(copy -> state(copy.status(), copy.drained())
                                 .ifPresent(state -> states.put(
-                                        new CopyEligibility.Of(
-                                                PortOrName.passed(
+                                        new ActiveCopyEligibility.Of(
+                                                PortOrHostName.passed(
                                                         copies.name().host(),
                                                         copies.name().port()),
                                                 copy.node()),
@@ -59,10 +59,10 @@ public final class CopyHealthSource {
         return states;
     }
 
-    private static Optional<CopyEligibility> state(BackendVerdict.Status status, boolean drained) {
+    private static Optional<ActiveCopyEligibility> state(BackendVerdict.Status status, boolean drained) {
         return switch (status) {
-            case UP, HELD -> Optional.of(drained ? CopyEligibility.DRAINED : CopyEligibility.UP);
-            case DOWN, ABSENT -> Optional.of(CopyEligibility.DOWN);
+            case UP, HELD -> Optional.of(drained ? ActiveCopyEligibility.DRAINED : ActiveCopyEligibility.UP);
+            case DOWN, ABSENT -> Optional.of(ActiveCopyEligibility.DOWN);
             case UNVERIFIED -> Optional.empty();
         };
     }

@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.gone.GoneName;
-import org.bolabaden.outrider.fleet.gone.GoneNames;
-import org.bolabaden.outrider.fleet.gone.StoredClaimKey;
+import org.bolabaden.outrider.fleet.gone.GoneService;
+import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.gone.StoredRouteClaimKey;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -29,7 +29,7 @@ public final class DesiredServicesView {
     /** Returns the plan without the services that have ended, and with a service without backends for each other gone name. */
     public static Plan of(Plan plan) {
         PlannedRouting routing = PlannedRouting.of(plan);
-        GoneNames gone = routing.gone();
+        GoneServices gone = routing.gone();
         if (gone.all().isEmpty()) {
             return plan;
         }
@@ -42,7 +42,7 @@ public final class DesiredServicesView {
         Map<ServiceName, ServicePlan> services = new LinkedHashMap<>(plan.services());
         services.keySet().removeAll(ended);
         gone.down().forEach((name, copies) -> {
-            if (!passedNames.contains(name) && !copies.stream().allMatch(GoneName::drained)) {
+            if (!passedNames.contains(name) && !copies.stream().allMatch(GoneService::drained)) {
                 services.putIfAbsent(
                         name, withoutBackends(name, copies.getFirst().name()));
             }
@@ -50,10 +50,10 @@ public final class DesiredServicesView {
         return plan.with(services).with(routing.with(passed));
     }
 
-    private static ServicePlan withoutBackends(ServiceName name, StoredClaimKey gone) {
+    private static ServicePlan withoutBackends(ServiceName name, StoredRouteClaimKey gone) {
         Service service = gone.port() == 0
-                ? Service.ofContainers(name, Section.HTTP, OptionalInt.empty(), List.of(), ReplicaMode.UNSAID)
-                : Service.ofContainers(name, Section.TCP, OptionalInt.of(gone.port()), List.of(), ReplicaMode.UNSAID);
+                ? Service.ofContainers(name, ServicesYamlSection.HTTP, OptionalInt.empty(), List.of(), ReplicaMode.UNSAID)
+                : Service.ofContainers(name, ServicesYamlSection.TCP, OptionalInt.of(gone.port()), List.of(), ReplicaMode.UNSAID);
         return new ServicePlan(service, List.of(), Optional.empty(), Map.of(), false);
     }
 }

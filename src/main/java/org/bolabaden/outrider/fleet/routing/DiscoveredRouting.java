@@ -15,24 +15,24 @@ import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.PassthroughInputAdapter;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
-import org.bolabaden.outrider.fleet.discovery.hops.ChallengeRelayStatus;
-import org.bolabaden.outrider.fleet.discovery.hops.StalledNodeChangeCauses;
+import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelayStatus;
+import org.bolabaden.outrider.fleet.discovery.hops.StalledNodeMoveCauses;
 import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
-import org.bolabaden.outrider.fleet.discovery.services.ImplicitPoolNames;
+import org.bolabaden.outrider.fleet.discovery.services.UnrequestedLoadBalancingNotices;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.docker.NodeContainers;
-import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
-import org.bolabaden.outrider.fleet.docker.faults.AuthServerAdvice;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
+import org.bolabaden.outrider.fleet.docker.faults.UnreachableAuthServerAdvice;
 import org.bolabaden.outrider.fleet.docker.services.HostLabelConflicts;
 import org.bolabaden.outrider.fleet.docker.services.PeerContainers;
-import org.bolabaden.outrider.fleet.gone.RoutedClaim;
+import org.bolabaden.outrider.fleet.gone.RouteClaimOutcome;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
-import org.bolabaden.outrider.fleet.routing.services.LabelledServices;
+import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.Event;
 
@@ -41,24 +41,24 @@ public final class DiscoveredRouting {
 
     private final FleetRoutingInput facts;
     private final DiscoveredState state;
-    private final LabelledServices labelled;
-    private final ImplicitPoolNames.Present served;
+    private final ServicesFromOutriderLabels labelled;
+    private final UnrequestedLoadBalancingNotices.Present served;
     private final PassthroughRouting passed;
-    private final ChallengeRelayStatus challenges;
-    private final List<RoutedClaim> ownCopies;
+    private final AcmeChallengeRelayStatus challenges;
+    private final List<RouteClaimOutcome> ownCopies;
     private final SavedRouting saved;
-    private final RoutingCarryOver memory;
+    private final PreviousRoutingState memory;
 
     DiscoveredRouting(
             FleetRoutingInput facts,
             DiscoveredState state,
-            LabelledServices labelled,
-            ImplicitPoolNames.Present served,
+            ServicesFromOutriderLabels labelled,
+            UnrequestedLoadBalancingNotices.Present served,
             PassthroughRouting passed,
-            ChallengeRelayStatus challenges,
-            List<RoutedClaim> ownCopies,
+            AcmeChallengeRelayStatus challenges,
+            List<RouteClaimOutcome> ownCopies,
             SavedRouting saved,
-            RoutingCarryOver memory) {
+            PreviousRoutingState memory) {
         this.facts = facts;
         this.state = state;
         this.labelled = labelled;
@@ -82,11 +82,11 @@ public final class DiscoveredRouting {
         return passed;
     }
 
-    List<RoutedClaim> ownCopies() {
+    List<RouteClaimOutcome> ownCopies() {
         return ownCopies;
     }
 
-    ChallengeRelayStatus challenges() {
+    AcmeChallengeRelayStatus challenges() {
         return challenges;
     }
 
@@ -96,13 +96,13 @@ public final class DiscoveredRouting {
     }
 
     /** Returns the events for what has changed since an earlier decision, or since the state was saved. */
-    Stream<Event> events(Optional<DiscoveredRouting> before, RoutingCarryOver remembered) {
+    Stream<Event> events(Optional<DiscoveredRouting> before, PreviousRoutingState remembered) {
         return Stream.concat(
                 routeEvents(before, remembered),
                 memory.holders.findings().flatMap(now -> now.eventsSince(remembered.holders.ledger())));
     }
 
-    private Stream<Event> routeEvents(Optional<DiscoveredRouting> before, RoutingCarryOver remembered) {
+    private Stream<Event> routeEvents(Optional<DiscoveredRouting> before, PreviousRoutingState remembered) {
         HostLabelConflicts contested =
                 before.map(last -> last.labelled.contests()).orElse(HostLabelConflicts.NONE);
         if (before.filter(last -> last.state.equals(state)
@@ -133,7 +133,7 @@ public final class DiscoveredRouting {
                         memory.gone.names().stream().flatMap(gone -> gone.causes(now)),
                         memory.pools.note(served, now).stream(),
                         labelled.taken().stream().map(port -> port.cause(now)),
-                        StalledNodeChangeCauses.of(memory.moves, now))
+                        StalledNodeMoveCauses.of(memory.moves, now))
                 .flatMap(Function.identity())
                 .toList();
     }
@@ -150,11 +150,11 @@ public final class DiscoveredRouting {
     }
 
     /** Returns why names that this node asks for have no working router in its Traefik, or no service by Outrider's labels. */
-    List<HostNameFault> labelFaults() {
+    List<SiteRequestPathFault> labelFaults() {
         NodeName self = state.choices().self();
         Optional<String> address =
                 Optional.ofNullable(facts.files().registry().nodes().get(self)).flatMap(Node::address);
-        Stream<HostNameFault> ofOwnLabels = facts.own().docker().stream()
+        Stream<SiteRequestPathFault> ofOwnLabels = facts.own().docker().stream()
                 .flatMap(seen -> seen.home().stream())
                 .map(label -> label.fault(self, address));
         return Stream.concat(memory.faults.at(facts.now()).stream(), ofOwnLabels)
@@ -168,7 +168,7 @@ public final class DiscoveredRouting {
 
     /** Returns the containers that run on this node; none if Docker is not read. */
     List<Container> containers() {
-        return facts.own().docker().map(NodeContainers::running).orElse(List.of());
+        return facts.own().docker().map(LocalPublishedServices::running).orElse(List.of());
     }
 
     /** Returns the services whose copies have guards of the same kinds, but with other names. */
@@ -187,7 +187,7 @@ public final class DiscoveredRouting {
                 .filter(HostName::isAddress);
         return facts.own()
                 .traefik()
-                .flatMap(read -> new AuthServerAdvice(containers(), read.config(), address).remedyFor(host));
+                .flatMap(read -> new UnreachableAuthServerAdvice(containers(), read.config(), address).remedyFor(host));
     }
 
     /** Returns the routers of this node that no other node serves. */

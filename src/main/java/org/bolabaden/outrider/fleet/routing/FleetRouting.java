@@ -3,38 +3,38 @@ package org.bolabaden.outrider.fleet.routing;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.CheckLabels;
+import org.bolabaden.outrider.config.registry.HealthCheckLabels;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
-import org.bolabaden.outrider.fleet.discovery.hops.ChallengeRelayStatus;
-import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelayStatus;
+import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAddressTransitions;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
 import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
-import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
-import org.bolabaden.outrider.fleet.discovery.services.ImplicitPoolNames;
-import org.bolabaden.outrider.fleet.docker.LabelledRouters;
-import org.bolabaden.outrider.fleet.docker.NodeContainers;
-import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
-import org.bolabaden.outrider.fleet.gone.GoneNames;
-import org.bolabaden.outrider.fleet.gone.GoneNamesEvaluation;
-import org.bolabaden.outrider.fleet.holder.ClaimRank;
+import org.bolabaden.outrider.fleet.discovery.services.UnrequestedLoadBalancingNotices;
+import org.bolabaden.outrider.fleet.docker.RouterLabelSettings;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
+import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
+import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.gone.GoneServicesEvaluation;
+import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
-import org.bolabaden.outrider.fleet.routing.names.RequestedNameTable;
+import org.bolabaden.outrider.fleet.routing.names.RequestedHostPortTable;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
-import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
+import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.ActiveCopyAssignment;
 import org.bolabaden.outrider.fleet.routing.services.ElectionCandidateCollector;
-import org.bolabaden.outrider.fleet.routing.services.HostOwners;
-import org.bolabaden.outrider.fleet.routing.services.LabelledServices;
+import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
+import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 
 /**
@@ -45,8 +45,8 @@ import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
  * <ol>
  *   <li>This node's routers become its offers, as far as its labels share them.
  *   <li>The peers' offers are added, and rivals for a host get their stored ranks.
- *   <li>The hop to each node is chosen. The offers that count then become the {@link FleetClaims} that the later steps read.
- *   <li>The stored holders of ports and of copies are brought up to date ({@link HolderStepResult}).
+ *   <li>The hop to each node is chosen. The offers that count then become the {@link FleetRouteClaims} that the later steps read.
+ *   <li>The stored holders of ports and of copies are brought up to date ({@link RouteHolderElectionStepResult}).
  *   <li>Claims to host names compete, by Traefik's labels and by {@code outrider.http}.
  *   <li>The winners become services: first those of Outrider's labels, then those of Traefik's.
  *   <li>The names that cannot end their TLS here are passed through.
@@ -57,21 +57,21 @@ import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 public final class FleetRouting {
 
     private final FleetRoutingInput facts;
-    private final RoutingCarryOver memory;
+    private final PreviousRoutingState memory;
     private final Instant now;
     private final RoutingStepCache steps;
-    private final LabelledRouters labels;
+    private final RouterLabelSettings labels;
     private final Configuration files;
     private final ConfiguredNodes members;
 
-    private FleetRouting(FleetRoutingInput facts, RoutingCarryOver memory) {
+    private FleetRouting(FleetRoutingInput facts, PreviousRoutingState memory) {
         this.facts = facts;
         this.memory = memory;
         this.now = facts.now();
         this.steps = new RoutingStepCache(memory.results);
         this.labels = labels(facts, memory.labels);
-        CheckLabels checks =
-                facts.own().docker().map(docker -> docker.news().checks()).orElse(CheckLabels.NONE);
+        HealthCheckLabels checks =
+                facts.own().docker().map(docker -> docker.news().checks()).orElse(HealthCheckLabels.NONE);
         this.files = steps.of(
                 Configuration.class,
                 List.of(facts.files(), labels.settings(), checks),
@@ -84,20 +84,20 @@ public final class FleetRouting {
     }
 
     /** Decides from the present facts, and from what the last decision has left. */
-    public static RoutingDecision decide(FleetRoutingInput facts, RoutingCarryOver memory) {
+    public static RoutingDecision decide(FleetRoutingInput facts, PreviousRoutingState memory) {
         NodeSettings settings = facts.files().settings();
         if (settings.discovery().isEmpty()) {
-            RequestedNameTable names = RequestedNameTable.of(
-                    RequestedNameTable.written(facts.files().registry()));
+            RequestedHostPortTable names = RequestedHostPortTable.of(
+                    RequestedHostPortTable.written(facts.files().registry()));
             PlannedRouting planned = new PlannedRouting(
-                    names, List.of(), List.of(), OwnRouterFiles.none(settings), false, false, GoneNames.NONE);
+                    names, List.of(), List.of(), AuxiliaryFilePlanner.none(settings), false, false, GoneServices.NONE);
             return new RoutingDecision(facts.files(), planned, LocalRoutingReport.NONE, Optional.empty(), memory);
         }
         return new FleetRouting(facts, memory).decide();
     }
 
     /** Until Docker has answered, the labels that an earlier process knew count. */
-    private static LabelledRouters labels(FleetRoutingInput facts, LabelledRouters last) {
+    private static RouterLabelSettings labels(FleetRoutingInput facts, RouterLabelSettings last) {
         boolean asksDocker = facts.files()
                 .settings()
                 .discovery()
@@ -106,44 +106,44 @@ public final class FleetRouting {
         return facts.own()
                 .docker()
                 .map(docker -> last.after(docker.routers(), facts.now()))
-                .orElse(asksDocker ? last : LabelledRouters.NONE);
+                .orElse(asksDocker ? last : RouterLabelSettings.NONE);
     }
 
     private RoutingDecision decide() {
-        OfferCollectionSteps offering = new OfferCollectionSteps(facts, memory, files, members, steps);
+        RouteCollectionSteps offering = new RouteCollectionSteps(facts, memory, files, members, steps);
         Optional<LocalSniClaims> ownNames = offering.ownNames();
-        OwnClaims found = offering.own(ownNames);
-        FleetClaims before = offering.before();
-        GoneNameLedger ledger = offering.ledger(found, before);
-        RankedOffers offers = offering.offers(found, before, ledger);
-        OwnClaims own = found.rankedAs(offers.all(), members.self());
+        LocalRouteClaims found = offering.own(ownNames);
+        FleetRouteClaims before = offering.before();
+        GoneServiceLedger ledger = offering.ledger(found, before);
+        RankedAdvertisedRoutes offers = offering.offers(found, before, ledger);
+        LocalRouteClaims own = found.rankedAs(offers.all(), members.self());
 
         NodeAddressTransitions moves = moves(offers.all());
         DeadAndRenamedNodes nodes = moves.states(facts.links().dead());
-        HopSelector choices = choices(moves);
+        ForwardingMethodSelector choices = choices(moves);
 
-        FleetClaims claims = claims(choices, offers.all());
-        HolderStepResult held = holders(choices, claims, offers.ranks(), nodes, ledger);
+        FleetRouteClaims claims = claims(choices, offers.all());
+        RouteHolderElectionStepResult held = holders(choices, claims, offers.ranks(), nodes, ledger);
         ElectionOutcome holdings = held.holdings();
         ClaimResolutionSteps serving = new ClaimResolutionSteps(facts, memory, files, members, steps);
-        HostOwners owners = serving.owners(choices, claims, nodes, ledger, holdings);
-        HolderStepResult holders = held.promoting(owners.inheritedRanks(members.self()));
-        LabelledServices labelled = serving.labelled(offers.all(), owners, holdings, ledger);
+        HostNameOwners owners = serving.owners(choices, claims, nodes, ledger, holdings);
+        RouteHolderElectionStepResult holders = held.promoting(owners.inheritedRanks(members.self()));
+        ServicesFromOutriderLabels labelled = serving.labelled(offers.all(), owners, holdings, ledger);
         DiscoveredState state = serving.state(
                 labelled, moves, choices, owners, own.traefik(), new ActiveCopyAssignment(holdings, nodes));
         PassthroughRouting passed = serving.passed(ownNames, offers.all(), owners, labelled, choices, holdings);
-        ChallengeRelayStatus challenges = challenges(choices);
+        AcmeChallengeRelayStatus challenges = challenges(choices);
 
         List<PassthroughService> passedServices = serving.passedServices(passed, state);
-        GoneNamesEvaluation gone = serving.gone(claims, state, owners, labelled, passedServices, ledger, holdings);
+        GoneServicesEvaluation gone = serving.gone(claims, state, owners, labelled, passedServices, ledger, holdings);
         RoutingDecisionAssembler results = new RoutingDecisionAssembler(facts, files, members, steps);
         LocalRoutingReport report = results.report(own, passed, gone.ledger(), holders.report());
-        ImplicitPoolNames.Present served = steps.of(
-                ImplicitPoolNames.Present.class,
+        UnrequestedLoadBalancingNotices.Present served = steps.of(
+                UnrequestedLoadBalancingNotices.Present.class,
                 List.of(state, labelled, gone.ledger()),
                 () -> labelled.beside(state, gone.ledger()));
-        ImplicitPoolNames pools =
-                steps.of(ImplicitPoolNames.class, List.of(served), () -> memory.pools.after(served, now));
+        UnrequestedLoadBalancingNotices pools =
+                steps.of(UnrequestedLoadBalancingNotices.class, List.of(served), () -> memory.pools.after(served, now));
         SavedRouting saved = results.saved(holders.ledger(), offers.all(), report, labelled, pools, gone.ledger());
         PlannedRouting planned = new PlannedRouting(
                 results.names(choices, claims, owners, labelled, passed, gone.names()),
@@ -153,7 +153,7 @@ public final class FleetRouting {
                 results.awaitsNodes(moves),
                 facts.recovering(),
                 gone.names());
-        RoutingCarryOver next = new RoutingCarryOver(
+        PreviousRoutingState next = new PreviousRoutingState(
                 labels,
                 own,
                 offers.all(),
@@ -170,8 +170,8 @@ public final class FleetRouting {
         return new RoutingDecision(state.running(), planned, report, Optional.of(details), next);
     }
 
-    private NodeAddressTransitions moves(FleetOffers offers) {
-        KnownHops hops = facts.links().hops();
+    private NodeAddressTransitions moves(FleetAdvertisedRoutes offers) {
+        HopProbeSnapshot hops = facts.links().hops();
         Instant time = memory.moves.isAtRest() ? Instant.EPOCH : now;
         return steps.of(
                 NodeAddressTransitions.class,
@@ -180,32 +180,32 @@ public final class FleetRouting {
     }
 
     /** HAProxy refuses a file that names a missing copy of the authorities, so there is no PROXY hop without that copy. */
-    private HopSelector choices(NodeAddressTransitions moves) {
+    private ForwardingMethodSelector choices(NodeAddressTransitions moves) {
         boolean lacksCopy = NodeCaCertificates.isWanted(files.settings(), moves.hops())
                 && (facts.own().authorities().isEmpty() || !facts.own().authoritiesCopied());
         return steps.of(
-                HopSelector.class,
+                ForwardingMethodSelector.class,
                 List.of(files, moves.offers(), moves.hops(), lacksCopy),
-                () -> HopSelector.of(
+                () -> ForwardingMethodSelector.of(
                         files.settings(),
                         files.registry(),
                         moves.offers(),
                         lacksCopy ? moves.hops().withoutKey() : moves.hops()));
     }
 
-    private FleetClaims claims(HopSelector choices, FleetOffers offers) {
+    private FleetRouteClaims claims(ForwardingMethodSelector choices, FleetAdvertisedRoutes offers) {
         return steps.of(
-                FleetClaims.class,
+                FleetRouteClaims.class,
                 List.of(choices.offers(), offers.containers()),
-                () -> FleetClaims.of(choices.offers(), offers.containers()));
+                () -> FleetRouteClaims.of(choices.offers(), offers.containers()));
     }
 
-    private HolderStepResult holders(
-            HopSelector choices,
-            FleetClaims claims,
-            List<ClaimRank> ranks,
+    private RouteHolderElectionStepResult holders(
+            ForwardingMethodSelector choices,
+            FleetRouteClaims claims,
+            List<HostClaimPrecedence> ranks,
             DeadAndRenamedNodes nodes,
-            GoneNameLedger ledger) {
+            GoneServiceLedger ledger) {
         ElectionCandidateCollector contenders = new ElectionCandidateCollector(
                 members.self(),
                 files.registry(),
@@ -213,7 +213,7 @@ public final class FleetRouting {
                 choices.offers().keySet(),
                 nodes,
                 ledger,
-                facts.own().docker().flatMap(NodeContainers::states));
+                facts.own().docker().flatMap(LocalPublishedServices::states));
         return memory.holders
                 .with(ranks)
                 .after(
@@ -224,11 +224,11 @@ public final class FleetRouting {
                         steps);
     }
 
-    private ChallengeRelayStatus challenges(HopSelector choices) {
+    private AcmeChallengeRelayStatus challenges(ForwardingMethodSelector choices) {
         Optional<TraefikForwardingAdvice> traefik = facts.own().traefik().map(TraefikPollResult::advice);
         return steps.of(
-                ChallengeRelayStatus.class,
+                AcmeChallengeRelayStatus.class,
                 List.of(files, traefik, choices),
-                () -> ChallengeRelayStatus.of(files.settings(), traefik, choices));
+                () -> AcmeChallengeRelayStatus.of(files.settings(), traefik, choices));
     }
 }

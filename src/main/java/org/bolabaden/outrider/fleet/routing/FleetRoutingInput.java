@@ -8,11 +8,11 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
-import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
-import org.bolabaden.outrider.fleet.docker.NodeContainers;
-import org.bolabaden.outrider.fleet.holder.CopyEligibility;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
+import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.health.drain.Drains;
 
@@ -29,11 +29,11 @@ public record FleetRoutingInput(
         OwnNode own,
         LatestPeerReports peers,
         LinkFacts links,
-        PassthroughFacts passing,
+        PassthroughObservedState passing,
         Drains drains,
         Instant now,
         boolean recovering,
-        Map<CopyEligibility.Of, CopyEligibility> checked) {
+        Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked) {
 
     /** Creates the facts of a node that has its state, or has never had any. */
     public FleetRoutingInput(
@@ -41,7 +41,7 @@ public record FleetRoutingInput(
             OwnNode own,
             LatestPeerReports peers,
             LinkFacts links,
-            PassthroughFacts passing,
+            PassthroughObservedState passing,
             Drains drains,
             Instant now) {
         this(files, own, peers, links, passing, drains, now, false, Map.of());
@@ -59,7 +59,7 @@ public record FleetRoutingInput(
      */
     public record OwnNode(
             Optional<TraefikPollResult> traefik,
-            Optional<NodeContainers> docker,
+            Optional<LocalPublishedServices> docker,
             Set<Integer> freePorts,
             String authorities,
             boolean authoritiesCopied,
@@ -78,5 +78,5 @@ public record FleetRoutingInput(
      * @param links the nodes that are not reached directly
      * @param dead the dead nodes, each with the time at which it was last known to be alive
      */
-    public record LinkFacts(KnownHops hops, NodeLinkReport links, Map<NodeName, Instant> dead) {}
+    public record LinkFacts(HopProbeSnapshot hops, NodeLinkReport links, Map<NodeName, Instant> dead) {}
 }

@@ -19,18 +19,18 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
-import org.bolabaden.outrider.fleet.discovery.hops.ChallengeRelay;
-import org.bolabaden.outrider.fleet.discovery.hops.ChallengeRelayStatus;
-import org.bolabaden.outrider.fleet.discovery.hops.FleetLinks;
+import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelay;
+import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelayStatus;
+import org.bolabaden.outrider.fleet.discovery.hops.PeerConnectivityMonitor;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
-import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
-import org.bolabaden.outrider.fleet.discovery.own.DrainedContainers;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFactSource;
-import org.bolabaden.outrider.fleet.docker.DockerStage;
-import org.bolabaden.outrider.fleet.docker.NodeContainers;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.holder.CopyEligibility;
-import org.bolabaden.outrider.fleet.holder.HolderLedger;
+import org.bolabaden.outrider.fleet.discovery.links.TraefikReachabilityMonitor;
+import org.bolabaden.outrider.fleet.discovery.own.ContainerDrainVerifier;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStateCollector;
+import org.bolabaden.outrider.fleet.docker.DockerWatchStage;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
+import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
+import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
@@ -45,17 +45,17 @@ final class FleetRoutingInputSources implements AutoCloseable {
     private final RoutingStage.Inputs inputs;
     private final InstantSource clock;
     private final NodeCaCertificates authorities = new NodeCaCertificates();
-    private final ChallengeRelay relay;
+    private final AcmeChallengeRelay relay;
 
-    final RenderedHaproxyFile rendered;
+    final RecoveredHaproxySettings rendered;
     final BindablePorts ports;
     private final StateLossRecovery recovery;
-    private final Deadline waitForRecords = Deadline.after(HolderLedger.LONGEST_WAIT);
+    private final Deadline waitForRecords = Deadline.after(RouteHolderLedger.LONGEST_WAIT);
     final TraefikPoller poller;
-    final DockerStage docker;
-    final FleetLinks links;
-    final PassthroughFactSource passing;
-    final DrainedContainers drained;
+    final DockerWatchStage docker;
+    final PeerConnectivityMonitor links;
+    final PassthroughStateCollector passing;
+    final ContainerDrainVerifier drained;
 
     private volatile Optional<TraefikPollResult> traefik = Optional.empty();
     private volatile OptionalInt relayPort = OptionalInt.empty();
@@ -79,25 +79,25 @@ final class FleetRoutingInputSources implements AutoCloseable {
         Path stateDirectory = inputs.stateDirectory();
         this.inputs = inputs;
         this.clock = clock;
-        this.relay = new ChallengeRelay(inputs.visitors());
+        this.relay = new AcmeChallengeRelay(inputs.visitors());
         NodeSettings settings = inputs.files().get().settings();
         this.rendered =
-                settings.discovery().isPresent() ? RenderedHaproxyFile.read(settings) : RenderedHaproxyFile.NONE;
+                settings.discovery().isPresent() ? RecoveredHaproxySettings.read(settings) : RecoveredHaproxySettings.NONE;
         this.ports = new BindablePorts(saved.containers());
         this.recovery = new StateLossRecovery(settings, saved);
-        this.links = new FleetLinks(
+        this.links = new PeerConnectivityMonitor(
                 inputs.files(),
                 () -> routing.get().memory().offers.routes(),
                 stateDirectory,
-                new FleetLinks.Restored(
+                new PeerConnectivityMonitor.Restored(
                         saved.links(inputs.files().get()), saved.owners().dead(), rendered.hopKey()),
-                new EdgeWatcher(inputs.engine()),
+                new TraefikReachabilityMonitor(inputs.engine()),
                 changed,
                 events,
                 clock);
-        this.passing = new PassthroughFactSource(
+        this.passing = new PassthroughStateCollector(
                 stateDirectory, inputs.files().get().settings().templates(), links.edges(), changed, events);
-        this.drained = new DrainedContainers(() -> routing.get().running().registry(), inputs.drains());
+        this.drained = new ContainerDrainVerifier(() -> routing.get().running().registry(), inputs.drains());
         this.poller = new TraefikPoller(
                 inputs.files(),
                 inputs.routers(),
@@ -105,7 +105,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
                 new Readings(changed),
                 links.edges().budgets().own(),
                 events);
-        this.docker = new DockerStage(
+        this.docker = new DockerWatchStage(
                 () -> {
                     updates.accept(updates());
                     changed.run();
@@ -162,10 +162,10 @@ final class FleetRoutingInputSources implements AutoCloseable {
     }
 
     /** Collects the present facts. It reads a file or two, and waits for no other program. */
-    FleetRoutingInput facts(RoutingCarryOver memory, Map<CopyEligibility.Of, CopyEligibility> checked) {
+    FleetRoutingInput facts(PreviousRoutingState memory, Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked) {
         Configuration files = inputs.files().get();
         LatestPeerReports peers = inputs.peers().get();
-        Optional<NodeContainers> containers = docker.seen();
+        Optional<LocalPublishedServices> containers = docker.seen();
         FleetRoutingInput.OwnNode own = new FleetRoutingInput.OwnNode(
                 traefik,
                 containers,
@@ -186,21 +186,21 @@ final class FleetRoutingInputSources implements AutoCloseable {
     }
 
     private Set<Integer> freePorts(
-            RoutingCarryOver memory, LatestPeerReports peers, Optional<NodeContainers> own, NodeSettings settings) {
+            PreviousRoutingState memory, LatestPeerReports peers, Optional<LocalPublishedServices> own, NodeSettings settings) {
         Set<Integer> wanted = Stream.of(
                         memory.offers.containers().values(),
                         peers.containers().values(),
-                        own.map(NodeContainers::offers).stream().toList())
+                        own.map(LocalPublishedServices::offers).stream().toList())
                 .flatMap(Collection::stream)
                 .flatMap(List::stream)
-                .map(PublishedService::port)
+                .map(PublishedPortService::port)
                 .filter(port -> port > 0 && !memory.ports.contains(port))
                 .collect(Collectors.toSet());
         Set<Integer> free = ports.free(
                 wanted,
                 memory.ports,
                 settings.haproxy().tcpBind(),
-                port -> RenderedHaproxyFile.read(settings).binds(port));
+                port -> RecoveredHaproxySettings.read(settings).binds(port));
         return wanted.stream()
                 .filter(port -> free.contains(port) || (recovery.isUnderWay() && rendered.binds(port)))
                 .collect(Collectors.toSet());
@@ -222,11 +222,11 @@ final class FleetRoutingInputSources implements AutoCloseable {
         return saved || recovered || !relayPort.equals(before);
     }
 
-    private void keepRelay(ChallengeRelayStatus wanted) {
+    private void keepRelay(AcmeChallengeRelayStatus wanted) {
         try {
-            if (wanted instanceof ChallengeRelayStatus.Relayed relayed) {
+            if (wanted instanceof AcmeChallengeRelayStatus.Relayed relayed) {
                 relayPort = OptionalInt.of(relay.open(relayed.api(), relayed.edges()));
-            } else if (wanted instanceof ChallengeRelayStatus.None) {
+            } else if (wanted instanceof AcmeChallengeRelayStatus.None) {
                 relay.close();
                 relayPort = OptionalInt.empty();
             }

@@ -9,9 +9,9 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.HaproxyRelay;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
-import org.bolabaden.outrider.fleet.gone.GoneNames;
-import org.bolabaden.outrider.fleet.routing.names.RequestedNameTable;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReplicas;
+import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.routing.names.RequestedHostPortTable;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.traefik.PlannedAuxiliaryFiles;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -31,18 +31,18 @@ import org.bolabaden.outrider.plan.Plan;
  * @param gone the names whose container or node is gone
  */
 public record PlannedRouting(
-        RequestedNameTable names,
+        RequestedHostPortTable names,
         List<PassthroughService> passed,
         List<HaproxyRelay> relays,
         PlannedAuxiliaryFiles files,
         boolean awaitsNodes,
         boolean recovering,
-        GoneNames gone)
+        GoneServices gone)
         implements FleetPlanExtension {
 
     /** The routing of a plan that is made without a routing decision. */
     public static final PlannedRouting NONE = new PlannedRouting(
-            RequestedNameTable.EMPTY, List.of(), List.of(), PlannedAuxiliaryFiles.NONE, false, false, GoneNames.NONE);
+            RequestedHostPortTable.EMPTY, List.of(), List.of(), PlannedAuxiliaryFiles.NONE, false, false, GoneServices.NONE);
 
     /** Returns the routing that travels in the plan. */
     public static PlannedRouting of(Plan plan) {
@@ -96,8 +96,8 @@ public record PlannedRouting(
     }
 
     /** Returns the copies of all passed names, by their names as backends. */
-    public Map<BackendId, PassthroughCopies.Copy> passedCopies() {
-        Map<BackendId, PassthroughCopies.Copy> all = new HashMap<>();
+    public Map<BackendId, PassthroughReplicas.Copy> passedCopies() {
+        Map<BackendId, PassthroughReplicas.Copy> all = new HashMap<>();
         passed.forEach(one -> one.byBackend().forEach((backend, copy) -> all.put(backend.id(), copy)));
         return all;
     }

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
-import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.plan.Planner;
 
@@ -24,7 +24,7 @@ public record RoutingDecision(
         PlannedRouting planned,
         LocalRoutingReport report,
         Optional<DiscoveredRouting> discovered,
-        RoutingCarryOver memory) {
+        PreviousRoutingState memory) {
 
     Optional<DiscoveredState> state() {
         return discovered.map(DiscoveredRouting::state);
@@ -34,7 +34,7 @@ public record RoutingDecision(
     public List<ContainerInTransition> containerChanges() {
         return discovered
                 .flatMap(now -> now.facts().own().docker())
-                .flatMap(NodeContainers::states)
+                .flatMap(LocalPublishedServices::states)
                 .map(ContainerStates::changes)
                 .orElse(List.of());
     }

@@ -13,39 +13,39 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.OwnersFile;
+import org.bolabaden.outrider.fleet.discovery.HostNameOwnersFile;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
-import org.bolabaden.outrider.fleet.discovery.hops.ChallengeRelayStatus;
-import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelayStatus;
+import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAddressTransitions;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.PeerEdgeAddressCheck;
-import org.bolabaden.outrider.fleet.discovery.own.RefusedRouters;
-import org.bolabaden.outrider.fleet.discovery.own.UnloadedFiles;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.PeerTraefikUrlValidator;
+import org.bolabaden.outrider.fleet.discovery.own.TraefikRouterErrorAdvisor;
+import org.bolabaden.outrider.fleet.discovery.own.UnloadedTraefikFileDetector;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
-import org.bolabaden.outrider.fleet.discovery.services.ImplicitPoolNames;
+import org.bolabaden.outrider.fleet.discovery.services.UnrequestedLoadBalancingNotices;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.faults.DroppedRouters;
-import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
-import org.bolabaden.outrider.fleet.gone.GoneNames;
-import org.bolabaden.outrider.fleet.holder.HolderLedger;
-import org.bolabaden.outrider.fleet.holder.HolderReport;
-import org.bolabaden.outrider.fleet.routing.names.ContainerRequestedNames;
-import org.bolabaden.outrider.fleet.routing.names.GoneNameRetention;
-import org.bolabaden.outrider.fleet.routing.names.RequestedNameTable;
+import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
+import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
+import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
+import org.bolabaden.outrider.fleet.routing.names.ContainerRequestedHosts;
+import org.bolabaden.outrider.fleet.routing.names.GoneServiceRetention;
+import org.bolabaden.outrider.fleet.routing.names.RequestedHostPortTable;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
-import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
+import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
-import org.bolabaden.outrider.fleet.routing.services.HostOwners;
-import org.bolabaden.outrider.fleet.routing.services.LabelledServices;
+import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
+import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
 import org.bolabaden.outrider.fleet.traefik.PlannedAuxiliaryFiles;
 import org.bolabaden.outrider.fleet.traefik.UserDynamicFile;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
 /**
  * The last steps of a decision, which choose nothing. They put what {@link FleetRouting} has decided into the forms that
@@ -58,12 +58,12 @@ record RoutingDecisionAssembler(
 
     private record Awaited(boolean any) {}
 
-    private record LabelFaults(List<HostNameFault> all) {}
+    private record LabelFaults(List<SiteRequestPathFault> all) {}
 
-    LocalRoutingReport report(OwnClaims own, PassthroughRouting passed, GoneNameLedger gone, HolderReport holders) {
+    LocalRoutingReport report(LocalRouteClaims own, PassthroughRouting passed, GoneServiceLedger gone, RouteHolderElectionReport holders) {
 
         // The peers keep this node's last offers meanwhile. New ones would lack the leases that it has granted.
-        Optional<NodeOffers> routes =
+        Optional<NodeRouteAdvertisement> routes =
                 facts.recovering() ? Optional.empty() : own.traefik().offers();
         return steps.of(
                 LocalRoutingReport.class,
@@ -77,15 +77,15 @@ record RoutingDecisionAssembler(
     }
 
     SavedRouting saved(
-            HolderLedger holders,
-            FleetOffers offers,
+            RouteHolderLedger holders,
+            FleetAdvertisedRoutes offers,
             LocalRoutingReport report,
-            LabelledServices labelled,
-            ImplicitPoolNames pools,
-            GoneNameLedger gone) {
-        OwnersFile owners =
-                new OwnersFile(Optional.of(members.self()), facts.links().dead(), pools.told());
-        Map<NodeName, NodeOffers> routes = new TreeMap<>(offers.routes());
+            ServicesFromOutriderLabels labelled,
+            UnrequestedLoadBalancingNotices pools,
+            GoneServiceLedger gone) {
+        HostNameOwnersFile owners =
+                new HostNameOwnersFile(Optional.of(members.self()), facts.links().dead(), pools.told());
+        Map<NodeName, NodeRouteAdvertisement> routes = new TreeMap<>(offers.routes());
         report.offers().ifPresent(own -> routes.put(members.self(), own));
         return new SavedRouting(
                 routes,
@@ -96,30 +96,30 @@ record RoutingDecisionAssembler(
                 holders);
     }
 
-    RequestedNameTable names(
-            HopSelector choices,
-            FleetClaims claims,
-            HostOwners owners,
-            LabelledServices labelled,
+    RequestedHostPortTable names(
+            ForwardingMethodSelector choices,
+            FleetRouteClaims claims,
+            HostNameOwners owners,
+            ServicesFromOutriderLabels labelled,
             PassthroughRouting passed,
-            GoneNames gone) {
+            GoneServices gone) {
         Optional<TraefikConfig> traefik = facts.own().traefik().map(TraefikPollResult::config);
         return steps.of(
-                RequestedNameTable.class,
+                RequestedHostPortTable.class,
                 List.of(files, traefik, choices, claims, owners, labelled, passed.names(), gone),
-                () -> RequestedNameTable.of(Stream.concat(
-                        RequestedNameTable.written(files.registry()),
-                        new GoneNameRetention(gone, claims)
-                                .among(new ContainerRequestedNames(choices, owners, labelled, passed.names())
+                () -> RequestedHostPortTable.of(Stream.concat(
+                        RequestedHostPortTable.written(files.registry()),
+                        new GoneServiceRetention(gone, claims)
+                                .among(new ContainerRequestedHosts(choices, owners, labelled, passed.names())
                                         .all(claims, traefik)))));
     }
 
     /** Returns why names that this node's labels and files ask for have no working router in its Traefik. */
-    List<HostNameFault> labelFaults(HopSelector choices) {
+    List<SiteRequestPathFault> labelFaults(ForwardingMethodSelector choices) {
         Optional<TraefikConfig> traefik = facts.own().traefik().map(TraefikPollResult::config);
-        EntryPoints visitors = choices.own().map(NodeOffers::entryPoints).orElse(EntryPoints.UNKNOWN);
+        EntryPoints visitors = choices.own().map(NodeRouteAdvertisement::entryPoints).orElse(EntryPoints.UNKNOWN);
         List<Container> running =
-                facts.own().docker().map(NodeContainers::running).orElse(List.of());
+                facts.own().docker().map(LocalPublishedServices::running).orElse(List.of());
         List<UserDynamicFile> provided =
                 facts.own().traefik().map(TraefikPollResult::files).orElse(List.of());
         Function<String, List<String>> labelled = prefix -> running.stream()
@@ -129,8 +129,8 @@ record RoutingDecisionAssembler(
         Supplier<LabelFaults> found = () -> new LabelFaults(traefik.stream()
                 .flatMap(config -> Stream.of(
                         new DroppedRouters(members.self(), running, config).all(),
-                        new RefusedRouters(members.self(), config, visitors, labelled).all(),
-                        new UnloadedFiles(members.self(), provided, config).all()))
+                        new TraefikRouterErrorAdvisor(members.self(), config, visitors, labelled).all(),
+                        new UnloadedTraefikFileDetector(members.self(), provided, config).all()))
                 .flatMap(List::stream)
                 .toList());
         return steps.of(LabelFaults.class, List.of(members, traefik, visitors, running, provided), found)
@@ -138,9 +138,9 @@ record RoutingDecisionAssembler(
     }
 
     PlannedAuxiliaryFiles ownFiles(
-            HopSelector choices,
+            ForwardingMethodSelector choices,
             NodeAddressTransitions moves,
-            ChallengeRelayStatus challenges,
+            AcmeChallengeRelayStatus challenges,
             PassthroughRouting passed) {
         if (facts.recovering()) {
             return PlannedAuxiliaryFiles.NONE;
@@ -150,7 +150,7 @@ record RoutingDecisionAssembler(
         return steps.of(
                 PlannedAuxiliaryFiles.class,
                 List.of(files, choices, moves.hops(), challenges, relayPort, passed, authorities),
-                () -> new OwnRouterFiles(files.settings())
+                () -> new AuxiliaryFilePlanner(files.settings())
                         .hop(choices.with(moves.hops()))
                         .challenges(challenges, relayPort)
                         .passed(passed)
@@ -161,7 +161,7 @@ record RoutingDecisionAssembler(
         return steps.of(Awaited.class, List.of(files, moves, facts.peers().offers()), () -> {
                     Set<NodeName> answered = new HashSet<>(moves.offers().keySet());
                     answered.addAll(facts.peers().offers().keySet());
-                    Set<String> names = PeerEdgeAddressCheck.names(files.settings(), files.registry(), moves.offers());
+                    Set<String> names = PeerTraefikUrlValidator.names(files.settings(), files.registry(), moves.offers());
                     return new Awaited(!answered.containsAll(members.peers())
                             || !moves.hops().resolved().keySet().containsAll(names));
                 })

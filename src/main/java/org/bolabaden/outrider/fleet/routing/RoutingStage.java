@@ -20,28 +20,28 @@ import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.HealthyRoutes;
-import org.bolabaden.outrider.fleet.discovery.hops.FleetLinks;
-import org.bolabaden.outrider.fleet.discovery.hops.LivenessTarget;
+import org.bolabaden.outrider.fleet.discovery.hops.PeerConnectivityMonitor;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeLivenessProbeTarget;
 import org.bolabaden.outrider.fleet.discovery.hops.PeerReachability;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.holder.CopyEligibility;
-import org.bolabaden.outrider.fleet.holder.HolderLedger;
+import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
+import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.reports.PendingLongPolls;
-import org.bolabaden.outrider.fleet.routing.saved.RoutingFiles;
+import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseSource;
-import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.support.cause.FaultCauseProvider;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
@@ -50,7 +50,7 @@ import org.bolabaden.outrider.support.observe.PeriodicWorker;
  * decision on. Other stages read it through the {@link RoutingView}. Without {@code discovery:} in watcher.yaml, the running
  * configuration is that of the files, and this stage starts no thread.
  */
-public final class RoutingStage implements Stage, CauseSource {
+public final class RoutingStage implements Stage, FaultCauseProvider {
 
     private static final Duration PACE = Duration.ofSeconds(1);
     private static final Duration LONGEST_TURN = Duration.ofSeconds(60);
@@ -59,7 +59,7 @@ public final class RoutingStage implements Stage, CauseSource {
     private final Followers followers;
     private final EventSink events;
     private final InstantSource clock;
-    private final RoutingFiles disk;
+    private final RoutingStateStore disk;
     private final FleetRoutingInputSources sources;
     private final PeriodicWorker worker;
     private final Object deciding = new Object();
@@ -90,7 +90,7 @@ public final class RoutingStage implements Stage, CauseSource {
             Supplier<LatestPeerReports> peers,
             Supplier<PeerReachability> contact,
             Supplier<Drains> drains,
-            Function<RoutingDecision, Map<CopyEligibility.Of, CopyEligibility>> checked,
+            Function<RoutingDecision, Map<ActiveCopyEligibility.Of, ActiveCopyEligibility>> checked,
             Supplier<Optional<String>> authoritiesFault,
             RouterWriter routers,
             TraefikPoller.Planning snapshots,
@@ -121,11 +121,11 @@ public final class RoutingStage implements Stage, CauseSource {
                 Duration.ZERO,
                 this::turn,
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
-        this.disk = new RoutingFiles(inputs.stateDirectory(), events);
+        this.disk = new RoutingStateStore(inputs.stateDirectory(), events);
         this.sources = new FleetRoutingInputSources(
                 inputs, disk.last(), this::routing, worker::wake, this::announce, events, clock);
         this.view = new RoutingView(this::routing, sources);
-        RoutingCarryOver memory = RoutingCarryOver.of(
+        PreviousRoutingState memory = PreviousRoutingState.of(
                 disk.last(),
                 inputs.files().get(),
                 sources.rendered.mark().orElseGet(HopSecret::random),
@@ -213,10 +213,10 @@ public final class RoutingStage implements Stage, CauseSource {
         }
     }
 
-    private RoutingDecision decide(RoutingCarryOver memory) {
+    private RoutingDecision decide(PreviousRoutingState memory) {
         synchronized (deciding) {
             RoutingDecision before = routing.get();
-            Map<CopyEligibility.Of, CopyEligibility> checked = inputs.checked().apply(before);
+            Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked = inputs.checked().apply(before);
             RoutingDecision next = FleetRouting.decide(sources.facts(memory, checked), memory);
             next.discovered().stream().flatMap(DiscoveredRouting::goneEvents).forEach(events::emit);
             if (next.discovered().map(sources::prepare).orElse(false)) {
@@ -235,7 +235,7 @@ public final class RoutingStage implements Stage, CauseSource {
 
     /** A node that has given its turn away must still know that after a crash, so the holders are saved before any peer hears of them. */
     private void publish(RoutingDecision next) {
-        HolderLedger holders = next.memory().holders.ledger();
+        RouteHolderLedger holders = next.memory().holders.ledger();
         if (holders.equals(routing.get().memory().holders.ledger())) {
             routing.set(next);
             return;
@@ -250,7 +250,7 @@ public final class RoutingStage implements Stage, CauseSource {
         sources.links.follow(
                 state.choices(),
                 inputs.contact().get(),
-                LivenessTarget.ofPeers(state.files(), state.choices().offers()));
+                NodeLivenessProbeTarget.ofPeers(state.files(), state.choices().offers()));
     }
 
     private void handOn(RoutingDecision before, RoutingDecision now) {
@@ -282,7 +282,7 @@ public final class RoutingStage implements Stage, CauseSource {
     }
 
     /** Returns what this node's own connections show of the other nodes. */
-    public FleetLinks links() {
+    public PeerConnectivityMonitor links() {
         return sources.links;
     }
 
@@ -295,7 +295,7 @@ public final class RoutingStage implements Stage, CauseSource {
         return view;
     }
 
-    public Optional<NodeOffers> own() {
+    public Optional<NodeRouteAdvertisement> own() {
         return view.own();
     }
 
@@ -303,7 +303,7 @@ public final class RoutingStage implements Stage, CauseSource {
         return view.containers();
     }
 
-    public List<HostNameFault> labelFaults() {
+    public List<SiteRequestPathFault> labelFaults() {
         return view.labelFaults();
     }
 
@@ -331,7 +331,7 @@ public final class RoutingStage implements Stage, CauseSource {
     }
 
     @Override
-    public Stream<Heartbeat> heartbeats() {
+    public Stream<ThreadHeartbeat> heartbeats() {
         return Stream.concat(sources.docker.heartbeats(), ownWorkers().map(PeriodicWorker::heartbeat));
     }
 

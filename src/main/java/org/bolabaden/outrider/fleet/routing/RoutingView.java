@@ -12,12 +12,12 @@ import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniRouteStatus;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
-import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 
 /** Answers other stages' questions from the last routing decision. Thread-safe, and never blocks. */
@@ -54,7 +54,7 @@ public final class RoutingView {
     }
 
     /** Returns this node's offers to its peers, or empty if discovery is off or Traefik was not read yet. */
-    public Optional<NodeOffers> own() {
+    public Optional<NodeRouteAdvertisement> own() {
         return routing.get().report().offers();
     }
 
@@ -68,7 +68,7 @@ public final class RoutingView {
     }
 
     /** Returns the latest offers of every node, this one included. */
-    public Map<NodeName, NodeOffers> told() {
+    public Map<NodeName, NodeRouteAdvertisement> told() {
         return routing.get().discovered().map(now -> now.saved().routes()).orElse(Map.of());
     }
 
@@ -83,7 +83,7 @@ public final class RoutingView {
     }
 
     /** Returns why names that this node asks for have no working router in its Traefik; none while that cannot be read. */
-    public List<HostNameFault> labelFaults() {
+    public List<SiteRequestPathFault> labelFaults() {
         return sources.poller.fault().isPresent()
                 ? List.of()
                 : routing.get().discovered().map(DiscoveredRouting::labelFaults).orElse(List.of());

@@ -6,20 +6,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.docker.ClaimingContainers;
-import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.docker.ContainersByLabelLookup;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.ReplicaContainerInfo;
-import org.bolabaden.outrider.fleet.gone.RoutedClaim;
+import org.bolabaden.outrider.fleet.gone.RouteClaimOutcome;
 
 /** Which containers stand behind one node's copies, by the service's name. It decides nothing, and is only shown. Pure. */
 public record ServiceContainers(Map<String, List<ReplicaContainerInfo>> byService) {
     public static final ServiceContainers NONE = new ServiceContainers(Map.of());
 
     /** Finds the containers of this node's offers. A refused container stands behind no copy. */
-    static ServiceContainers of(List<RoutedClaim> own, NodeContainers docker) {
-        ClaimingContainers asking = new ClaimingContainers(docker);
+    static ServiceContainers of(List<RouteClaimOutcome> own, LocalPublishedServices docker) {
+        ContainersByLabelLookup asking = new ContainersByLabelLookup(docker);
         Map<String, List<ReplicaContainerInfo>> found = new HashMap<>();
-        for (RoutedClaim copy : own) {
+        for (RouteClaimOutcome copy : own) {
             copy.service()
                     .filter(_ -> !copy.refused())
                     .ifPresent(service -> found.computeIfAbsent(service.value(), _ -> new ArrayList<>())

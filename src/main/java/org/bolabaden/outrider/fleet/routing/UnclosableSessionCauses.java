@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
-import org.bolabaden.outrider.fleet.ownership.PortOrName;
+import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -32,7 +32,7 @@ record UnclosableSessionCauses(Configuration running, PassthroughRouting passed,
                 .stream();
     }
 
-    private Optional<String> why(PortOrName place) {
+    private Optional<String> why(PortOrHostName place) {
         return switch (place.kind()) {
             case PORT -> Optional.empty();
             case PASSED -> SniName.of(place).flatMap(passed::whyLasting);
@@ -40,7 +40,7 @@ record UnclosableSessionCauses(Configuration running, PassthroughRouting passed,
             case ROUTE ->
                 running.registry().services().values().stream()
                         .filter(service -> service.copies().standsIn()
-                                && PortOrName.of(service).equals(place))
+                                && PortOrHostName.of(service).equals(place))
                         .filter(service -> !service.route().orElseThrow().variants().stream()
                                 .allMatch(variant -> canEnd(service, variant)))
                         .findFirst()
@@ -52,9 +52,9 @@ record UnclosableSessionCauses(Configuration running, PassthroughRouting passed,
         };
     }
 
-    private boolean canEnd(Service service, EntryPointForwarding variant) {
+    private boolean canEnd(Service service, RouteForwardingPlan variant) {
         return running.settings().haproxy().socket().isPresent()
-                && variant.hopKind() != EntryPointForwarding.HopKind.HEADERS
+                && variant.hopKind() != RouteForwardingPlan.HopKind.HEADERS
                 && running.registry()
                         .forwarding()
                         .listener()
@@ -62,8 +62,8 @@ record UnclosableSessionCauses(Configuration running, PassthroughRouting passed,
                         .isPresent();
     }
 
-    private static Cause cause(PortOrName place, String why, Instant now) {
-        boolean tcp = place.kind() == PortOrName.Kind.PASSED;
+    private static Cause cause(PortOrHostName place, String why, Instant now) {
+        boolean tcp = place.kind() == PortOrHostName.Kind.PASSED;
         return new Cause(
                 CauseKind.LASTING_SESSIONS,
                 place.host(),

@@ -25,7 +25,7 @@ final class ApiConnection implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 2_000;
 
     private final Address address;
-    private final ApiKey key;
+    private final ApiRouterCredentials key;
     private final SSLSocketFactory tls;
     private @Nullable HttpExchange exchange;
 
@@ -68,7 +68,7 @@ final class ApiConnection implements AutoCloseable {
         }
     }
 
-    ApiConnection(Address address, ApiKey key, SSLSocketFactory tls) {
+    ApiConnection(Address address, ApiRouterCredentials key, SSLSocketFactory tls) {
         this.address = address;
         this.key = key;
         this.tls = tls;

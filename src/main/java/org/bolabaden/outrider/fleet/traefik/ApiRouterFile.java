@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 
 /**
  * The content of {@code outrider-api.yaml}: a router to Traefik's API for this machine and this process alone. It holds no secret.
@@ -24,9 +24,9 @@ import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
  * @param unlogged true to keep the router out of the access log; Traefik before 3.3 drops all files if it meets that key
  */
 record ApiRouterFile(
-        ApiKey key, List<InetAddress> sources, List<String> entryPoints, boolean atDefaults, boolean unlogged)
-        implements OwnRouters {
-    static final String NAME = RouterFile.API.fileName();
+        ApiRouterCredentials key, List<InetAddress> sources, List<String> entryPoints, boolean atDefaults, boolean unlogged)
+        implements AuxiliaryRouters {
+    static final String NAME = AuxiliaryRouterFile.API.fileName();
 
     /**
      * The ALPN protocol that the TLS options of Outrider's API router prefer. A handshake that selects it shows that
@@ -47,14 +47,14 @@ record ApiRouterFile(
     static final int NOT_LOCAL = 412;
 
     @Override
-    public RouterFile file() {
-        return RouterFile.API;
+    public AuxiliaryRouterFile file() {
+        return AuxiliaryRouterFile.API;
     }
 
     @Override
     public String text() {
         List<String> local = sources.stream().map(InetAddress::getHostAddress).toList();
-        RouterFileText file = new RouterFileText(
+        RouterYamlBuilder file = new RouterYamlBuilder(
                         "its own way to Traefik's API. Host name and password are new at each start.")
                 .define(ConfigElementKind.TLS_OPTIONS, ":api", Map.of("alpnProtocols", List.of(ALPN)))
                 .define(ConfigElementKind.HTTP_MIDDLEWARE, ":api", Map.of("compress", Map.of()))
@@ -67,7 +67,7 @@ record ApiRouterFile(
                         ":api:password",
                         Map.of("basicAuth", Map.of("users", List.of(key.htpasswd()))));
         Stream.concat(
-                        atDefaults ? routers(":api", key, OwnRouter.Route::atDefaultEntryPoints) : Stream.empty(),
+                        atDefaults ? routers(":api", key, AuxiliaryRouter.Route::atDefaultEntryPoints) : Stream.empty(),
                         entryPoints.isEmpty()
                                 ? Stream.empty()
                                 : routers(":api:named", key, route -> route.at(entryPoints)))
@@ -78,19 +78,19 @@ record ApiRouterFile(
 
     /** Returns the entry points that the text of such a file names. */
     static List<String> entryPointsIn(String text) {
-        return FileAdapter.read(NAME, text).http().routers().values().stream()
+        return FileConfigParser.read(NAME, text).http().routers().values().stream()
                 .flatMap(router -> router.entryPoints().stream())
                 .distinct()
                 .toList();
     }
 
-    private static Stream<OwnRouter> routers(String name, ApiKey key, Function<OwnRouter.Route, OwnRouter> listening) {
+    private static Stream<AuxiliaryRouter> routers(String name, ApiRouterCredentials key, Function<AuxiliaryRouter.Route, AuxiliaryRouter> listening) {
         String rule = "Host(`" + key.host() + "`)";
         return Stream.of(
                         listening
-                                .apply(OwnRouter.http(name, rule, 1_000_000, "api@internal"))
+                                .apply(AuxiliaryRouter.http(name, rule, 1_000_000, "api@internal"))
                                 .with("middlewares", List.of(":api:local", ":api:password", ":api")),
-                        listening.apply(OwnRouter.http(name + ":off", rule, 999_999, "noop@internal")))
+                        listening.apply(AuxiliaryRouter.http(name + ":off", rule, 999_999, "noop@internal")))
                 .map(router -> router.with("tls", Map.of("options", ":api")));
     }
 }

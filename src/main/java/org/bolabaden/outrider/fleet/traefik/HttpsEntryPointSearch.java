@@ -19,11 +19,11 @@ import org.bolabaden.outrider.support.files.FileContent;
  */
 final class HttpsEntryPointSearch {
     private final ApiHealth health = new ApiHealth(event -> {});
-    private final TraefikReader reader;
+    private final TraefikSnapshotReader reader;
     private boolean pending;
 
     HttpsEntryPointSearch(RouterWriter writer) {
-        this.reader = new TraefikReader(health, writer);
+        this.reader = new TraefikSnapshotReader(health, writer);
     }
 
     /**
@@ -59,9 +59,9 @@ final class HttpsEntryPointSearch {
     }
 
     private static boolean hasCertificates(NodeSettings settings) {
-        Stream<Path> ofFleet = ProviderFiles.rendered(settings.templates()).stream()
+        Stream<Path> ofFleet = DynamicConfigFileReader.rendered(settings.templates()).stream()
                 .map(rendered -> rendered.resolveSibling(CertificatePaths.TRAEFIK_FILE));
-        return Stream.concat(ofFleet, ProviderFiles.ofOthers(settings.templates()).stream())
+        return Stream.concat(ofFleet, DynamicConfigFileReader.ofOthers(settings.templates()).stream())
                 .anyMatch(HttpsEntryPointSearch::namesCertificate);
     }
 

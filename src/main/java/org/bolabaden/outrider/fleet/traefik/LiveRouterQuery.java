@@ -10,7 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
-import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.jspecify.annotations.Nullable;
@@ -59,10 +59,10 @@ public final class LiveRouterQuery {
     private static Optional<Reading> list(TraefikApi api) {
         long began = System.nanoTime();
         try {
-            ApiAdapter.Lists http = new ApiAdapter.Lists(api.list("http/routers"), List.of(), List.of());
-            ApiAdapter.Lists tcp = new ApiAdapter.Lists(api.list("tcp/routers"), List.of(), List.of());
+            ApiConfigParser.Lists http = new ApiConfigParser.Lists(api.list("http/routers"), List.of(), List.of());
+            ApiConfigParser.Lists tcp = new ApiConfigParser.Lists(api.list("tcp/routers"), List.of(), List.of());
             Duration took = Duration.ofNanos(System.nanoTime() - began);
-            TraefikConfig read = ApiAdapter.read(List.of(), http, tcp, Optional.empty());
+            TraefikConfig read = ApiConfigParser.read(List.of(), http, tcp, Optional.empty());
             return Optional.of(new Reading(
                     read.http().routers().values(), read.tcp().routers().values(), took));
         } catch (IOException silent) {

@@ -31,7 +31,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  */
 public record PassthroughRouters(
         List<Tcp> tcp, List<Misdirected> misdirected, Map<Integer, String> proofs, long mark, boolean oldRules)
-        implements OwnRouters {
+        implements AuxiliaryRouters {
     /** Begins the name of a router whose connections come back to this node, and so need no lease. */
     public static final String OWN = "own:";
 
@@ -82,8 +82,8 @@ public record PassthroughRouters(
 
     private static String written(List<NodeSettings.Template> templates) throws IOException {
         StringBuilder text = new StringBuilder();
-        for (Path rendered : ProviderFiles.rendered(templates)) {
-            Path file = RouterFile.PASSED.beside(rendered);
+        for (Path rendered : DynamicConfigFileReader.rendered(templates)) {
+            Path file = AuxiliaryRouterFile.PASSED.beside(rendered);
             if (Files.exists(file)) {
                 text.append(Files.readString(file));
             }
@@ -122,14 +122,14 @@ public record PassthroughRouters(
     }
 
     @Override
-    public RouterFile file() {
-        return RouterFile.PASSED;
+    public AuxiliaryRouterFile file() {
+        return AuxiliaryRouterFile.PASSED;
     }
 
     @Override
     public String text() {
-        RouterFileText file =
-                new RouterFileText("these connections are passed through to the nodes that have their names.");
+        RouterYamlBuilder file =
+                new RouterYamlBuilder("these connections are passed through to the nodes that have their names.");
         file.define(ConfigElementKind.TCP_SERVICE, CLOSED + mark, Map.of("loadBalancer", Map.of("servers", List.of())));
         Stream.concat(tcp.stream(), proofRouters()).forEach(router -> add(router, file));
         misdirected.forEach(router -> add(router, file));
@@ -143,18 +143,18 @@ public record PassthroughRouters(
                         "HostSNI(`%s`) || (HostSNI(`%s`) && ClientIP(`%s`))"
                                 .formatted(
                                         entryPointTest(proof.getKey()),
-                                        LinkTestRouters.SOURCE,
-                                        LinkTestRouters.MADE_UP),
+                                        NodeConnectivityTestRouters.SOURCE,
+                                        NodeConnectivityTestRouters.MADE_UP),
                         PROOF_PRIORITY,
                         proof.getValue(),
                         Optional.empty()));
     }
 
-    private void add(Tcp router, RouterFileText file) {
+    private void add(Tcp router, RouterYamlBuilder file) {
         String service = router.owner()
                 .map(owner -> (router.name().startsWith(OWN) ? BACK : TO) + owner.host() + ":" + owner.port())
                 .orElse(CLOSED + mark);
-        file.add(OwnRouter.tcp(PREFIX + router.name(), router.rule(), router.priority(), service)
+        file.add(AuxiliaryRouter.tcp(PREFIX + router.name(), router.rule(), router.priority(), service)
                 .at(List.of(router.entryPoint()))
                 .passingTlsThrough());
         router.owner()
@@ -168,11 +168,11 @@ public record PassthroughRouters(
      * Adds an HTTP router that answers 421 (Misdirected Request) for a passed-through host, by an address list that matches no
      * visitor. It has a dummy {@code Host}, since a rule without one takes the connections of {@code HostSNI(`*`)}.
      */
-    private void add(Misdirected router, RouterFileText file) {
-        String host = OwnRouter.hostByPattern(router.host());
+    private void add(Misdirected router, RouterYamlBuilder file) {
+        String host = AuxiliaryRouter.hostByPattern(router.host());
         String rule = "Host(`misdirected.outrider.invalid`) || "
                 + (router.condition().isEmpty() ? host : "(" + host + " && (" + router.condition() + "))");
-        file.add(OwnRouter.http(PREFIX + router.name(), rule, router.priority(), "noop@internal")
+        file.add(AuxiliaryRouter.http(PREFIX + router.name(), rule, router.priority(), "noop@internal")
                         .at(List.of(router.entryPoint()))
                         .withTls()
                         .with("middlewares", List.of(MISDIRECTED))
@@ -182,6 +182,6 @@ public record PassthroughRouters(
                         MISDIRECTED,
                         Map.of(
                                 "ipAllowList",
-                                Map.of("sourceRange", List.of(LinkTestRouters.MADE_UP), "rejectStatusCode", 421)));
+                                Map.of("sourceRange", List.of(NodeConnectivityTestRouters.MADE_UP), "rejectStatusCode", 421)));
     }
 }

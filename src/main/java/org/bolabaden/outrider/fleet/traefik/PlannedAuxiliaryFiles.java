@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public record PlannedAuxiliaryFiles(
         List<Path> rendered,
-        Map<RouterFile, Optional<OwnRouters>> routers,
+        Map<AuxiliaryRouterFile, Optional<AuxiliaryRouters>> routers,
         Optional<Authorities> authorities,
         Optional<DrainFlag> drain) {
 
@@ -31,7 +31,7 @@ public record PlannedAuxiliaryFiles(
 
     /** Creates the files of a routing decision, which knows no drains. */
     public PlannedAuxiliaryFiles(
-            List<Path> rendered, Map<RouterFile, Optional<OwnRouters>> routers, Optional<Authorities> authorities) {
+            List<Path> rendered, Map<AuxiliaryRouterFile, Optional<AuxiliaryRouters>> routers, Optional<Authorities> authorities) {
         this(rendered, routers, authorities, Optional.empty());
     }
 
@@ -42,9 +42,9 @@ public record PlannedAuxiliaryFiles(
     }
 
     /** Prints the routers, in the order in which their files are written. */
-    public Map<RouterFile, Optional<String>> texts() {
-        Map<RouterFile, Optional<String>> texts = new EnumMap<>(RouterFile.class);
-        routers.forEach((file, content) -> texts.put(file, content.map(OwnRouters::text)));
+    public Map<AuxiliaryRouterFile, Optional<String>> texts() {
+        Map<AuxiliaryRouterFile, Optional<String>> texts = new EnumMap<>(AuxiliaryRouterFile.class);
+        routers.forEach((file, content) -> texts.put(file, content.map(AuxiliaryRouters::text)));
         return texts;
     }
 }

@@ -25,9 +25,9 @@ final class RoutedApiClient {
     // starting Traefik aborts only a few, but one that passes TLS through to a stopped container aborts them all.
     private static final int STARTING_POLLS = 5;
 
-    private final ApiKey key = ApiKey.random();
-    private final ApiEntryPoints entryPoints;
-    private final ApiRouter router;
+    private final ApiRouterCredentials key = ApiRouterCredentials.random();
+    private final ApiEntryPointSelector entryPoints;
+    private final ApiRouterInstaller router;
     private final Duration afterRefusal;
     private Optional<SSLSocketFactory> tls = Optional.empty();
     private Optional<Refusal> refusal = Optional.empty();
@@ -36,12 +36,12 @@ final class RoutedApiClient {
     private record Refusal(Deadline at, ApiAddresses candidates, String why) {}
 
     RoutedApiClient(RouterWriter writer) {
-        this(writer, ApiRouter.PATIENCE, AFTER_REFUSAL);
+        this(writer, ApiRouterInstaller.PATIENCE, AFTER_REFUSAL);
     }
 
     RoutedApiClient(RouterWriter writer, Duration patience, Duration afterRefusal) {
-        this.entryPoints = new ApiEntryPoints(patience);
-        this.router = new ApiRouter(key, entryPoints, writer);
+        this.entryPoints = new ApiEntryPointSelector(patience);
+        this.router = new ApiRouterInstaller(key, entryPoints, writer);
         this.afterRefusal = afterRefusal;
     }
 
@@ -64,10 +64,10 @@ final class RoutedApiClient {
      */
     TraefikApi find(Path rendered, NodeSettings.Traefik settings, ApiAddresses candidates, IntFunction<String> refused)
             throws IOException {
-        if (ApiRouter.exists(rendered)) {
+        if (ApiRouterInstaller.exists(rendered)) {
             router.keep(rendered, settings, candidates.addresses());
         }
-        Duration pause = isPending() ? Collections.min(List.of(afterRefusal, ApiRouter.PATIENCE)) : afterRefusal;
+        Duration pause = isPending() ? Collections.min(List.of(afterRefusal, ApiRouterInstaller.PATIENCE)) : afterRefusal;
         Optional<Refusal> recent = refusal.filter(last ->
                 last.candidates().equals(candidates) && !last.at().plus(pause).hasPassed());
         if (recent.isPresent()) {

@@ -12,11 +12,11 @@ import org.bolabaden.outrider.support.observe.ResponseCounts;
 
 /** Traefik's counters of the user's routers. A router that Traefik has split by entry point counts as one, under its short name. */
 public final class RouterRequestCounts implements Supplier<Optional<Map<String, ResponseCounts>>> {
-    private final TraefikMetrics metrics;
+    private final TraefikMetricsExporter metrics;
     private final TraefikPoller poller;
     private final MemoizedResult<Map<String, ResponseCounts>> summed = new MemoizedResult<>();
 
-    public RouterRequestCounts(TraefikMetrics metrics, TraefikPoller poller) {
+    public RouterRequestCounts(TraefikMetricsExporter metrics, TraefikPoller poller) {
         this.metrics = metrics;
         this.poller = poller;
     }

@@ -18,9 +18,9 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.files.FileVersion;
+import org.bolabaden.outrider.support.files.FileChangeStamp;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -57,7 +57,7 @@ public final class TraefikApiListReader {
     private Optional<Whole> whole = Optional.empty();
     private final MemoizedResult<TraefikConfig> adapted = new MemoizedResult<>();
 
-    private Map<Path, FileVersion> files = Map.of();
+    private Map<Path, FileChangeStamp> files = Map.of();
     private Deadline filesLoaded = Deadline.now();
 
     /**
@@ -100,17 +100,17 @@ public final class TraefikApiListReader {
     public TraefikConfig read(TraefikApi api, JsonNode overview, List<NodeSettings.Template> templates)
             throws IOException {
         Lists http = http(api, overview, templates);
-        ApiAdapter.Lists tcp = overview.at("/tcp/routers/total").asInt() == 0
-                ? ApiAdapter.Lists.EMPTY
-                : new ApiAdapter.Lists(
+        ApiConfigParser.Lists tcp = overview.at("/tcp/routers/total").asInt() == 0
+                ? ApiConfigParser.Lists.EMPTY
+                : new ApiConfigParser.Lists(
                         withoutOurs(list(api, "tcp/routers", "")),
                         list(api, "tcp/services", ""),
                         list(api, "tcp/middlewares", ""));
         return adapted.of(
                 List.of(http, tcp),
-                () -> ApiAdapter.read(
+                () -> ApiConfigParser.read(
                         http.entryPoints(),
-                        new ApiAdapter.Lists(http.routers(), http.services(), http.middlewares()),
+                        new ApiConfigParser.Lists(http.routers(), http.services(), http.middlewares()),
                         tcp,
                         http.oldRules()));
     }
@@ -126,7 +126,7 @@ public final class TraefikApiListReader {
         // dropped.
         whole = Optional.empty();
         if (overview.at("/http/routers/total").asInt() <= FEW
-                || ProviderFiles.rendered(templates).isEmpty()) {
+                || DynamicConfigFileReader.rendered(templates).isEmpty()) {
             searches = Optional.of(Set.of(""));
             List<JsonNode> routers = list(api, ROUTERS, "");
             List<JsonNode> services = list(api, SERVICES, "");
@@ -182,13 +182,13 @@ public final class TraefikApiListReader {
         Set<String> providers = new TreeSet<>();
         overview.path("providers").forEach(name -> providers.add(name.asText().toLowerCase(Locale.ROOT)));
         return providers.equals(Set.of("docker", TraefikApi.FILE))
-                && !ProviderFiles.rendered(templates).isEmpty()
+                && !DynamicConfigFileReader.rendered(templates).isEmpty()
                 && !hasEditedFiles(templates);
     }
 
     private boolean hasEditedFiles(List<NodeSettings.Template> templates) {
-        Map<Path, FileVersion> before = files;
-        files = ProviderFiles.ofOthers(templates).stream().collect(Collectors.toMap(file -> file, FileVersion::of));
+        Map<Path, FileChangeStamp> before = files;
+        files = DynamicConfigFileReader.ofOthers(templates).stream().collect(Collectors.toMap(file -> file, FileChangeStamp::of));
         if (!files.equals(before)) {
             filesLoaded = Deadline.after(TAKES_A_FILE);
         }

@@ -111,7 +111,7 @@ final class TraefikApiLocator {
             }
         }
         Optional<Path> rendered =
-                ProviderFiles.rendered(settings.templates()).stream().findFirst();
+                DynamicConfigFileReader.rendered(settings.templates()).stream().findFirst();
         if (guess && rendered.isPresent()) {
             triedOwn = true;
             try {
@@ -134,7 +134,7 @@ final class TraefikApiLocator {
     /** Keeps Outrider's own router, if it has written one, to the entry points at which it does no harm. */
     void confine(NodeSettings settings, TraefikConfig running) throws IOException {
         for (Path rendered :
-                ProviderFiles.rendered(settings.templates()).stream().limit(1).toList()) {
+                DynamicConfigFileReader.rendered(settings.templates()).stream().limit(1).toList()) {
             own.confine(rendered, settings.traefik(), running);
         }
     }

@@ -16,8 +16,8 @@ import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.health.budget.EdgeLatency;
-import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
+import org.bolabaden.outrider.health.budget.RecentTraefikLatency;
+import org.bolabaden.outrider.health.budget.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -30,7 +30,7 @@ import org.bolabaden.outrider.support.time.Deadline;
  * <p>Without discovery it reads every five seconds, and every second while Traefik is silent. With discovery it asks for the counts and
  * for the routers in turn, each once a second. It reads everything when one of these has changed, again two seconds later, and every
  * ten seconds. For a second after an event of Docker's it asks for the counts twenty times a second. While Traefik keeps
- * connections waiting, the polls take their turns in its {@link EdgeProbeBudget}.
+ * connections waiting, the polls take their turns in its {@link TraefikProbeRateLimiter}.
  *
  * <p>If only Docker can change the routers, and its events have told of nothing for a while, the routers are left out. The counts are
  * still asked for every second, which finds a dead Traefik.
@@ -57,14 +57,14 @@ public final class TraefikPoller implements Stage {
     private final Supplier<Configuration> files;
     private final Planning planner;
     private final Discovering discovery;
-    private final EdgeProbeBudget budget;
+    private final TraefikProbeRateLimiter budget;
     private final ApiHealth health;
-    private final TraefikReader reader;
-    private final TlsChallengeCache tlsChallenge = new TlsChallengeCache();
+    private final TraefikSnapshotReader reader;
+    private final TlsAlpnUsageCache tlsChallenge = new TlsAlpnUsageCache();
     private final HttpsEntryPointSearch httpsSearch;
     private final PeriodicWorker worker;
     private final LiveRouterQuery allRouters = new LiveRouterQuery(this::wakeUp);
-    private final LoadedServices loadedServices = new LoadedServices(this::wakeUp);
+    private final LiveServiceQuery loadedServices = new LiveServiceQuery(this::wakeUp);
     private volatile Deadline changeExpected = Deadline.now();
     private volatile Optional<Deadline> answerDue = Optional.empty();
     private Optional<Configuration> readBy = Optional.empty();
@@ -119,12 +119,12 @@ public final class TraefikPoller implements Stage {
             RouterWriter writer,
             Planning planner,
             Discovering discovery,
-            EdgeProbeBudget budget,
+            TraefikProbeRateLimiter budget,
             EventSink events) {
         this.budget = budget;
         this.files = files;
         this.health = new ApiHealth(events, budget::answersLate);
-        this.reader = new TraefikReader(health, writer);
+        this.reader = new TraefikSnapshotReader(health, writer);
         this.httpsSearch = new HttpsEntryPointSearch(writer);
         this.planner = planner;
         this.discovery = discovery;
@@ -141,7 +141,7 @@ public final class TraefikPoller implements Stage {
     }
 
     /** Returns the budget to which all requests to this node's Traefik are charged. */
-    public EdgeProbeBudget budget() {
+    public TraefikProbeRateLimiter budget() {
         return budget;
     }
 
@@ -170,7 +170,7 @@ public final class TraefikPoller implements Stage {
     /** Returns false from the first poll that fails or hangs, long before Traefik counts as down. */
     public boolean answersNow() {
         return health.lastFault().isEmpty()
-                && budget.speed() != EdgeLatency.STALLED
+                && budget.speed() != RecentTraefikLatency.STALLED
                 && answerDue.filter(Deadline::hasPassed).isEmpty();
     }
 
@@ -185,7 +185,7 @@ public final class TraefikPoller implements Stage {
     }
 
     /** Returns the reader of all services, for drains. */
-    public LoadedServices loadedServices() {
+    public LiveServiceQuery loadedServices() {
         return loadedServices;
     }
 
@@ -210,7 +210,7 @@ public final class TraefikPoller implements Stage {
         allRouters.answer(reader.api());
         loadedServices.answer(reader.api());
         answerDue = Optional.empty();
-        Duration turn = budget.spend(EdgeProbeBudget.Cost.LIGHT);
+        Duration turn = budget.spend(TraefikProbeRateLimiter.Cost.LIGHT);
         // A Traefik that has stopped answering is polled without a pause, so that it is soon found dead.
         if (polls && !health.isUnanswered()) {
             nextTurn = Deadline.after(turn);
@@ -318,7 +318,7 @@ public final class TraefikPoller implements Stage {
         return settings.discovery()
                 .filter(wanted -> wanted.docker().isEmpty()
                         || TraefikApiLocator.configured(settings).isPresent()
-                        || !ProviderFiles.rendered(settings.templates()).isEmpty())
+                        || !DynamicConfigFileReader.rendered(settings.templates()).isEmpty())
                 .isPresent();
     }
 

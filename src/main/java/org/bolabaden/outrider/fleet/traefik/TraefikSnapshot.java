@@ -17,7 +17,7 @@ public record TraefikSnapshot(TraefikConfig files, Optional<TraefikConfig> runni
 
     /** Reads Traefik once, for a command. It writes no router to the API. */
     public static TraefikSnapshot readOnce(NodeSettings settings, ApiHealth health) {
-        TraefikReader reader = new TraefikReader(health, RouterWriter.NONE);
+        TraefikSnapshotReader reader = new TraefikSnapshotReader(health, RouterWriter.NONE);
         if (TraefikPoller.writesForTraefik(settings)) {
             reader.read(
                     settings,

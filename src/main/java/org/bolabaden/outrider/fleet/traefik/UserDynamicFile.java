@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
-import org.bolabaden.outrider.fleet.traefik.model.RefusedKeys;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
+import org.bolabaden.outrider.fleet.traefik.model.InvalidConfigKeyFinder;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
@@ -48,14 +48,14 @@ public record UserDynamicFile(
         Set<String> defined = new TreeSet<>(read.http().middlewares().keySet());
         defined.addAll(read.http().services().keySet());
         try {
-            TraefikConfigTree tree = isToml(path) ? FileAdapter.toml(text) : FileAdapter.yaml(text);
+            TraefikConfigTree tree = isToml(path) ? FileConfigParser.toml(text) : FileConfigParser.yaml(text);
             return new UserDynamicFile(
                     path,
                     hosts,
                     OptionalInt.empty(),
                     defined,
-                    RefusedKeys.unknown(tree).findFirst(),
-                    RefusedKeys.empty(tree).findFirst());
+                    InvalidConfigKeyFinder.unknown(tree).findFirst(),
+                    InvalidConfigKeyFinder.empty(tree).findFirst());
         } catch (YamlEngineException | JsonProcessingException invalid) {
             // Only the line is kept, since the parser's message quotes the text, which may hold a password.
             int line = invalid instanceof MarkedYamlEngineException marked

@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.fleet.watch;
 
-import org.bolabaden.outrider.health.probe.CheckBudgetCharge.Urgency;
+import org.bolabaden.outrider.health.probe.CheckThrottlePolicy.Urgency;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 

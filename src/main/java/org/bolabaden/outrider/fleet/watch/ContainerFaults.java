@@ -3,11 +3,11 @@ package org.bolabaden.outrider.fleet.watch;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
-import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -19,11 +19,11 @@ import org.bolabaden.outrider.support.names.Endpoint;
  */
 record ContainerFaults(ContainerSymptom symptom, List<Container> running) {
 
-    HostNameFault fault() {
+    SiteRequestPathFault fault() {
         DiscoveredBackend name = symptom.name();
         boolean failsUnseen = symptom.kind() == ContainerSymptom.Kind.NO_TLS;
-        return new HostNameFault(
-                OfferedRoute.hostOf(name.route()),
+        return new SiteRequestPathFault(
+                AdvertisedRoute.hostOf(name.route()),
                 Optional.of(name.backend().id().service().value()),
                 new RequestPathStepFault(
                         RequestPathStep.CONTAINER,
@@ -109,7 +109,7 @@ record ContainerFaults(ContainerSymptom symptom, List<Container> running) {
     }
 
     private String key(String key) {
-        return symptom.container().service().endsWith("@" + LabelAdapter.PROVIDER)
+        return symptom.container().service().endsWith("@" + LabelConfigParser.PROVIDER)
                 ? "the label " + label(key)
                 : "the " + key.replace('.', ' ') + " of the service "
                         + symptom.container().service();
@@ -123,7 +123,7 @@ record ContainerFaults(ContainerSymptom symptom, List<Container> running) {
     private Optional<Container> container() {
         String route = symptom.name().route();
         String router = route.substring(route.indexOf(' ') + 1);
-        if (!router.endsWith("@" + LabelAdapter.PROVIDER)) {
+        if (!router.endsWith("@" + LabelConfigParser.PROVIDER)) {
             return Optional.empty();
         }
         String rule = "traefik.http.routers." + router.replaceFirst("@.*", "") + ".rule";

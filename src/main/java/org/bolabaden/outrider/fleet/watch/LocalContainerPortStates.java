@@ -15,9 +15,9 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
 import org.bolabaden.outrider.fleet.discovery.links.ProbeOnlyBackend;
-import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
+import org.bolabaden.outrider.fleet.discovery.own.LocalRouteContainer;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
-import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -47,7 +47,7 @@ final class LocalContainerPortStates {
     }
 
     static List<Endpoint> ports(DiscoveredBackend name) {
-        return name.container().map(OwnContainer::ports).orElse(List.of());
+        return name.container().map(LocalRouteContainer::ports).orElse(List.of());
     }
 
     /**
@@ -109,7 +109,7 @@ final class LocalContainerPortStates {
                 .orElse(name.gone() ? ProbeNeed.GONE : ProbeNeed.ASK);
     }
 
-    private PassiveContainerHealth rules(DiscoveredBackend name, OwnContainer own) {
+    private PassiveContainerHealth rules(DiscoveredBackend name, LocalRouteContainer own) {
         return new PassiveContainerHealth(
                 name.isAsked() ? own : own.shielded(),
                 own.ports().stream().map(this::streak).toList(),
@@ -148,7 +148,7 @@ final class LocalContainerPortStates {
     private static boolean maySleepUnseen(DiscoveredBackend name) {
         return !name.twin()
                 && name.container()
-                        .filter(own -> own.service().endsWith("@" + LabelAdapter.PROVIDER))
+                        .filter(own -> own.service().endsWith("@" + LabelConfigParser.PROVIDER))
                         .isEmpty();
     }
 
@@ -161,7 +161,7 @@ final class LocalContainerPortStates {
     }
 
     private void change(DiscoveredBackend name, UnaryOperator<ScaleToZeroDetector> step) {
-        if (name.container().filter(OwnContainer::mayWake).isPresent()) {
+        if (name.container().filter(LocalRouteContainer::mayWake).isPresent()) {
             sleeps.put(name.backend().id(), step.apply(sleep(name)));
         }
     }

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
-import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
+import org.bolabaden.outrider.fleet.discovery.own.LocalRouteContainer;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition.Kind;
-import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param ports the results of the servers' ports, as far as they are checked
  */
 record LocalCopyReadiness(
-        Optional<OwnContainer> container,
+        Optional<LocalRouteContainer> container,
         List<ContainerInTransition> changes,
         Map<Endpoint, CheckStreak> ports,
         Instant now) {
@@ -79,7 +79,7 @@ record LocalCopyReadiness(
     private boolean isInTraefik(ContainerInTransition change) {
         return container
                 .filter(own -> change.addresses().isEmpty()
-                        || own.kind() != OwnContainer.Kind.SERVERS
+                        || own.kind() != LocalRouteContainer.Kind.SERVERS
                         || own.ports().stream()
                                 .anyMatch(port -> change.addresses().contains(port.host())))
                 .isPresent();
@@ -88,7 +88,7 @@ record LocalCopyReadiness(
     /** A service in a file may have a spare server that is meant to be off. */
     private boolean hasFailingReplica() {
         return container
-                        .filter(own -> own.service().endsWith("@" + LabelAdapter.PROVIDER))
+                        .filter(own -> own.service().endsWith("@" + LabelConfigParser.PROVIDER))
                         .isPresent()
                 && ports.values().stream().anyMatch(CheckStreak::passes)
                 && ports.values().stream().anyMatch(port -> port.failures() > 1);

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.watch;
 
 import java.util.List;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
-import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
+import org.bolabaden.outrider.fleet.discovery.own.LocalRouteContainer;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.names.HostName;
  *
  * @param ports the recent results of the TCP checks of the container's ports
  */
-record PassiveContainerHealth(OwnContainer container, List<CheckStreak> ports, ScaleToZeroDetector sleep) {
+record PassiveContainerHealth(LocalRouteContainer container, List<CheckStreak> ports, ScaleToZeroDetector sleep) {
     // What Traefik answers for a service without a healthy server.
     private static final FailureReason NO_SERVER = new FailureReason(Kind.STATUS, "503");
 
@@ -27,7 +27,7 @@ record PassiveContainerHealth(OwnContainer container, List<CheckStreak> ports, S
 
     /** Returns true if the port check of each of the container's servers has failed. */
     boolean isClosed() {
-        return container.kind() == OwnContainer.Kind.SERVERS && ports.stream().allMatch(port -> port.failures() > 0);
+        return container.kind() == LocalRouteContainer.Kind.SERVERS && ports.stream().allMatch(port -> port.failures() > 0);
     }
 
     private ProbeNeed closed() {

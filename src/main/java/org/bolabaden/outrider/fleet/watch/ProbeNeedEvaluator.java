@@ -6,7 +6,7 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
-import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
+import org.bolabaden.outrider.fleet.discovery.links.TraefikReachabilityMonitor;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
@@ -16,7 +16,7 @@ import org.bolabaden.outrider.health.verdicts.HealthTracker;
  * thread-safe.
  */
 final class ProbeNeedEvaluator {
-    private final EdgeWatcher edges;
+    private final TraefikReachabilityMonitor edges;
     private final LocalContainerPortStates own;
     private final HealthTracker health;
     private List<DiscoveredBackend> followed = List.of();
@@ -25,7 +25,7 @@ final class ProbeNeedEvaluator {
     /** The backends that their owners have stopped and begun to report as healthy. */
     record Reported(List<DiscoveredBackend> failing, List<DiscoveredBackend> healthy) {}
 
-    ProbeNeedEvaluator(EdgeWatcher edges, LocalContainerPortStates own, HealthTracker health) {
+    ProbeNeedEvaluator(TraefikReachabilityMonitor edges, LocalContainerPortStates own, HealthTracker health) {
         this.edges = edges;
         this.own = own;
         this.health = health;
@@ -60,7 +60,7 @@ final class ProbeNeedEvaluator {
         if (name.gone() && !name.isAsked()) {
             return new ProbeNeed.Dead(new FailureReason(FailureReason.Kind.ABSENT));
         }
-        return BackendsByEdge.advice(
+        return BackendsByTraefikNode.advice(
                 greetings(name),
                 name.backend().local() ? own.advice(name) : ownersAdvice(name),
                 edges.budgets().ofHost(name.backend().address()),
@@ -78,7 +78,7 @@ final class ProbeNeedEvaluator {
 
     boolean isWell(DiscoveredBackend name) {
         return health.of(name.backend().id())
-                .filter(SyntheticCheckResults::isWell)
+                .filter(InferredCheckResults::isWell)
                 .isPresent();
     }
 
@@ -92,7 +92,7 @@ final class ProbeNeedEvaluator {
         }
         if (healthyByNode
                 .getOrDefault(name.backend().node(), Set.of())
-                .contains(ReportedRoutes.closedEntry(name.route()))) {
+                .contains(LocalRouteHealthPublisher.closedEntry(name.route()))) {
             return new ProbeNeed.Dead(new FailureReason(FailureReason.Kind.REFUSED));
         }
         return name.gone() && healthyByNode.containsKey(name.backend().node()) ? ProbeNeed.GONE : ProbeNeed.ASK;

@@ -20,13 +20,13 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
-import org.bolabaden.outrider.fleet.discovery.links.EdgeState;
-import org.bolabaden.outrider.fleet.discovery.links.EdgeStateListener;
-import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
+import org.bolabaden.outrider.fleet.discovery.links.TraefikReachability;
+import org.bolabaden.outrider.fleet.discovery.links.TraefikReachabilityListener;
+import org.bolabaden.outrider.fleet.discovery.links.TraefikReachabilityMonitor;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
-import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
-import org.bolabaden.outrider.health.probe.CheckBudgetCharge;
+import org.bolabaden.outrider.health.budget.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.health.probe.CheckThrottlePolicy;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeMetrics;
@@ -35,7 +35,7 @@ import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.jspecify.annotations.Nullable;
 
@@ -56,12 +56,12 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     private final ProbeMetrics counts;
     private final Supplier<Map<NodeName, Set<String>>> peers;
     private final Runnable publisher;
-    private final EdgeWatcher edges;
-    private final EdgeStateListener follower = this::onGreeting;
-    private final BackendsByEdge byEdge = new BackendsByEdge();
+    private final TraefikReachabilityMonitor edges;
+    private final TraefikReachabilityListener follower = this::onGreeting;
+    private final BackendsByTraefikNode byEdge = new BackendsByTraefikNode();
     private final LocalContainerPortStates own = new LocalContainerPortStates();
     private final Map<BackendId, ContainerSymptom> symptoms = new ConcurrentHashMap<>();
-    private final ReportedRoutes reported = new ReportedRoutes(this::publish);
+    private final LocalRouteHealthPublisher reported = new LocalRouteHealthPublisher(this::publish);
     private final Set<BackendId> suspected = new HashSet<>();
 
     private final UnreadyCopyFilter gate;
@@ -192,7 +192,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         if (backend.followed().isPresent()) {
             return judge.skip(backend, doubted);
         }
-        return EdgeWatcher.owns(backend) ? edges.skip(backend) : skipRequest(backend, doubted);
+        return TraefikReachabilityMonitor.owns(backend) ? edges.skip(backend) : skipRequest(backend, doubted);
     }
 
     private synchronized Optional<Duration> skipRequest(Backend backend, boolean doubted) {
@@ -206,40 +206,40 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         // Only a new request shows that a symptom is over.
         boolean asked = doubted || symptoms.containsKey(backend.id());
         Optional<ProbeResult> known =
-                SyntheticCheckResults.of(advice, before.get(), adviser.greetings(name), asked, Instant.now());
+                InferredCheckResults.of(advice, before.get(), adviser.greetings(name), asked, Instant.now());
         if (known.isEmpty()) {
             own.asking(name);
             return Optional.empty();
         }
-        Duration delay = judged(name, SyntheticCheckResults.byRoundTrip(known.get(), false));
+        Duration delay = judged(name, InferredCheckResults.byRoundTrip(known.get(), false));
         Duration resting = backend.check().schedule().interval().multipliedBy(RESTING_INTERVALS);
         return Optional.of(advice instanceof ProbeNeed.Dead ? delay : edges.onBeat(resting, Instant.now()));
     }
 
     @Override
-    public Optional<CheckBudgetCharge> charge(Backend backend, boolean doubted) {
-        Optional<EdgeProbeBudget> budget = edges.budgets().at(backend.address());
+    public Optional<CheckThrottlePolicy> charge(Backend backend, boolean doubted) {
+        Optional<TraefikProbeRateLimiter> budget = edges.budgets().at(backend.address());
         if (budget.isEmpty()
-                || EdgeWatcher.owns(backend)
+                || TraefikReachabilityMonitor.owns(backend)
                 || backend.id().service().equals(LocalContainerPortStates.SERVICE)) {
             return Optional.empty();
         }
-        return Optional.of(new CheckBudgetCharge(budget.get(), urgency(backend.id(), doubted, budget.get())));
+        return Optional.of(new CheckThrottlePolicy(budget.get(), urgency(backend.id(), doubted, budget.get())));
     }
 
-    private synchronized CheckBudgetCharge.Urgency urgency(BackendId id, boolean doubted, EdgeProbeBudget budget) {
+    private synchronized CheckThrottlePolicy.Urgency urgency(BackendId id, boolean doubted, TraefikProbeRateLimiter budget) {
         DiscoveredBackend name = names.get(id);
         return health.of(id)
                 .map(known -> name == null
                         ? CheckDelayPolicy.ofWritten(known.state(), budget.answersLate())
                         : CheckDelayPolicy.ofWatched(known.state(), suspected.contains(id) || (doubted && name.twin())))
-                .orElse(CheckBudgetCharge.Urgency.FIRST);
+                .orElse(CheckThrottlePolicy.Urgency.FIRST);
     }
 
     @Override
     public Duration onResult(Backend backend, ProbeResult result) {
         counts.onResult(backend, result);
-        if (EdgeWatcher.owns(backend)) {
+        if (TraefikReachabilityMonitor.owns(backend)) {
             return edges.onResult(backend, result);
         }
         if (backend.id().service().equals(LocalContainerPortStates.SERVICE)) {
@@ -259,10 +259,10 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
                     .forEach(port -> looks().engine().probeSoon(new BackendId(LocalContainerPortStates.SERVICE, port)));
         }
         boolean waking = own.sleeps(name) && ScaleToZeroDetector.isHeld(result);
-        ProbeResult seen = SyntheticCheckResults.byRoundTrip(result, waking);
+        ProbeResult seen = InferredCheckResults.byRoundTrip(result, waking);
         if (result.passed() && own.advice(name) instanceof ProbeNeed.Dead(FailureReason why)) {
             seen = health.of(backend.id())
-                    .map(known -> SyntheticCheckResults.failed(why, known, result.at()))
+                    .map(known -> InferredCheckResults.failed(why, known, result.at()))
                     .orElse(seen);
         }
         return judged(name, seen);
@@ -285,7 +285,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     private Duration throughGate(Backend backend, ProbeResult result) {
         ProbeResult counted = gate.overrule(backend.id(), result)
                 .flatMap(why ->
-                        health.of(backend.id()).map(known -> SyntheticCheckResults.failed(why, known, result.at())))
+                        health.of(backend.id()).map(known -> InferredCheckResults.failed(why, known, result.at())))
                 .orElse(result);
         Duration delay = judge.onResult(backend, counted);
         recheck(gate.judged(backend.id(), counted, Instant.now()));
@@ -305,10 +305,10 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     }
 
     /** Returns why containers of this node do not serve, as far as their checks show it. Never blocks. */
-    public List<HostNameFault> faults() {
+    public List<SiteRequestPathFault> faults() {
         return symptoms.values().stream()
                 .map(symptom -> new ContainerFaults(symptom, discovery.view().containers()).fault())
-                .sorted(Comparator.comparing(HostNameFault::host)
+                .sorted(Comparator.comparing(SiteRequestPathFault::host)
                         .thenComparing(fault -> fault.service().orElse("")))
                 .toList();
     }
@@ -335,12 +335,12 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
                 .orElseGet(() -> edges.onBeat(port.check().schedule().interval(), result.at()));
     }
 
-    private synchronized Duration onGreeting(Endpoint edge, EdgeState state) {
+    private synchronized Duration onGreeting(Endpoint edge, TraefikReachability state) {
         CheckStreak greetings = state.greetings();
         List<DiscoveredBackend> changed = byEdge.seen(edge, greetings);
         if (greetings.passes()) {
             looks().soon(changed);
-        } else if (BackendsByEdge.isUnanswered(greetings)) {
+        } else if (BackendsByTraefikNode.isUnanswered(greetings)) {
             // Only the results that need no request are brought forward, since the edge has too much work already.
             suspect(byEdge.names(edge).stream()
                     .filter(name -> adviser.isWell(name) && adviser.advice(name) instanceof ProbeNeed.Dead)
@@ -363,6 +363,6 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
 
     @Override
     public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
-        return EdgeWatcher.owns(backend) ? Optional.empty() : judge.oneMore(backend, failed);
+        return TraefikReachabilityMonitor.owns(backend) ? Optional.empty() : judge.oneMore(backend, failed);
     }
 }

@@ -16,11 +16,11 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.own.LocalRouteContainer;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
-import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
+import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -84,7 +84,7 @@ final class UnreadyCopyFilter {
                 .flatMap(List::stream)
                 .filter(copy -> copy.backend().local())
                 .forEach(copy -> route(copy, now).last = now);
-        ownRoutes.values().removeIf(route -> StoppedClaimRetention.isOver(route.last, now));
+        ownRoutes.values().removeIf(route -> StoppedContainerClaimRetention.isOver(route.last, now));
         copies = all.stream().collect(Collectors.groupingBy(copy -> id(copy).service()));
         takingTurns = inTurns;
         findings.keySet().retainAll(all.stream().map(UnreadyCopyFilter::id).collect(Collectors.toSet()));
@@ -95,9 +95,9 @@ final class UnreadyCopyFilter {
     }
 
     private static List<ContainerInTransition> concerning(DiscoveredBackend copy, List<ContainerInTransition> changes) {
-        String host = OfferedRoute.hostOf(copy.route());
+        String host = AdvertisedRoute.hostOf(copy.route());
         String router = copy.route().substring(host.length()).strip();
-        String service = copy.container().map(OwnContainer::service).orElse("");
+        String service = copy.container().map(LocalRouteContainer::service).orElse("");
         return changes.stream()
                 .filter(change -> change.concerns(router, host, service))
                 .toList();

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
-import org.bolabaden.outrider.support.files.StateWriter;
+import org.bolabaden.outrider.support.files.MonitoredStateWriter;
 import org.bolabaden.outrider.support.files.WriteRetryable;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
 public final class DrainStage implements WriteRetryable {
     private final DrainFile file;
     private final NodeName self;
-    private final Supplier<? extends DrainSource> others;
+    private final Supplier<? extends PeerDrainSupplier> others;
     private final EventSink events;
     private final InstantSource clock;
     private final Supplier<Duration> steps;
@@ -32,13 +32,13 @@ public final class DrainStage implements WriteRetryable {
     // This node's drains, written under the lock "changing". Expired ones may remain until the next plan.
     private volatile DrainsWithClockOffset held;
     // The state file is guarded by the lock "changing".
-    private final StateWriter stateWriter;
+    private final MonitoredStateWriter stateWriter;
 
     /** Creates the stage with the saved drains, assuming a clock that is never set. */
     public DrainStage(
             Path stateDirectory,
             NodeName self,
-            Supplier<? extends DrainSource> others,
+            Supplier<? extends PeerDrainSupplier> others,
             EventSink events,
             InstantSource clock) {
         this(stateDirectory, self, others, events, clock, () -> Duration.ZERO);
@@ -52,7 +52,7 @@ public final class DrainStage implements WriteRetryable {
     public DrainStage(
             Path stateDirectory,
             NodeName self,
-            Supplier<? extends DrainSource> others,
+            Supplier<? extends PeerDrainSupplier> others,
             EventSink events,
             InstantSource clock,
             Supplier<Duration> steps) {
@@ -62,7 +62,7 @@ public final class DrainStage implements WriteRetryable {
         this.others = others;
         this.events = events;
         this.clock = clock;
-        this.stateWriter = new StateWriter(events, "a restart now would forget what is drained");
+        this.stateWriter = new MonitoredStateWriter(events, "a restart now would forget what is drained");
         this.held = new DrainsWithClockOffset(read(), steps.get());
     }
 
@@ -90,7 +90,7 @@ public final class DrainStage implements WriteRetryable {
     }
 
     private Drains inForce(Instant now) {
-        DrainSource elsewhere = others.get();
+        PeerDrainSupplier elsewhere = others.get();
         return own().drains()
                 .without(elsewhere.revoked())
                 .and(elsewhere.made().without(own().revoked()).without(elsewhere.revoked()))
@@ -132,7 +132,7 @@ public final class DrainStage implements WriteRetryable {
     }
 
     private LocalDrains settled(Instant now) {
-        DrainSource elsewhere = others.get();
+        PeerDrainSupplier elsewhere = others.get();
         return own().with(own().drains().at(now).without(elsewhere.revoked())).keeping(elsewhere);
     }
 

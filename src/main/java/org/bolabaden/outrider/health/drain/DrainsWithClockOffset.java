@@ -11,7 +11,7 @@ record DrainsWithClockOffset(LocalDrains own, Duration steps) {
     /** Shifts the drains' ends after the clock was set, so that each drain lasts as long as was asked for. */
     DrainsWithClockOffset after(Duration now) {
         Duration step = now.minus(steps);
-        return DrainClock.isNegligible(step)
+        return DrainExpiryClock.isNegligible(step)
                 ? this
                 : new DrainsWithClockOffset(
                         own.with(own.drains().later(Duration.ofSeconds(Math.round(step.toMillis() / 1e3)))), now);

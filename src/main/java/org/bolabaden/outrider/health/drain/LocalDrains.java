@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * @param revoked the other nodes' drains that were ended there
  * @param clock the clock that the drains' ends refer to
  */
-public record LocalDrains(Drains drains, Set<DrainId> revoked, DrainClock clock) {
+public record LocalDrains(Drains drains, Set<DrainId> revoked, DrainExpiryClock clock) {
     /** The state of a node without drains or undrains. */
     public static final LocalDrains NONE = new LocalDrains(Drains.NONE, Set.of());
 
@@ -23,7 +23,7 @@ public record LocalDrains(Drains drains, Set<DrainId> revoked, DrainClock clock)
 
     /** Creates local drains whose ends refer to this node's clock. */
     public LocalDrains(Drains drains, Set<DrainId> revoked) {
-        this(drains, revoked, DrainClock.OURS);
+        this(drains, revoked, DrainExpiryClock.OURS);
     }
 
     /**
@@ -32,7 +32,7 @@ public record LocalDrains(Drains drains, Set<DrainId> revoked, DrainClock clock)
      */
     public LocalDrains toldAt(Instant now) {
         return drains.all().stream().anyMatch(drain -> drain.until().isPresent())
-                ? new LocalDrains(drains, revoked, DrainClock.showing(now.truncatedTo(ChronoUnit.SECONDS)))
+                ? new LocalDrains(drains, revoked, DrainExpiryClock.showing(now.truncatedTo(ChronoUnit.SECONDS)))
                 : this;
     }
 
@@ -45,7 +45,7 @@ public record LocalDrains(Drains drains, Set<DrainId> revoked, DrainClock clock)
         if (clock.shown().isEmpty()) {
             return this;
         }
-        DrainClock here = clock.comparedWith(now, earlier.clock);
+        DrainExpiryClock here = clock.comparedWith(now, earlier.clock);
         return new LocalDrains(drains.later(here.moved()), revoked, here);
     }
 
@@ -62,7 +62,7 @@ public record LocalDrains(Drains drains, Set<DrainId> revoked, DrainClock clock)
     }
 
     /** Returns a copy without the revocations whose drain is known to be gone. */
-    public LocalDrains keeping(DrainSource elsewhere) {
+    public LocalDrains keeping(PeerDrainSupplier elsewhere) {
         return revoked.isEmpty()
                 ? this
                 : new LocalDrains(

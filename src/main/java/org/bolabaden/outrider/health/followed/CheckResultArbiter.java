@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
+import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 
 /**
  * Weighs Outrider's checks of one followed server against HAProxy's report. It has no effects, and is not thread-safe.
@@ -14,7 +14,7 @@ import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
  * succeeded before, and a wrong answer only if a right one has come before. Until then HAProxy's report stands in.
  *
  * <p>MySQL and sshd block a host that keeps connecting without a login, but a connection that fails counts against no host. So a server
- * that is checked {@linkplain FollowedServer.Checking#IN_DOUBT in doubt} takes one connection at the start, and one after each outage.
+ * that is checked {@linkplain FollowedHaproxyServer.Checking#IN_DOUBT in doubt} takes one connection at the start, and one after each outage.
  */
 final class CheckResultArbiter {
     // After a needless connection, HAProxy's failures cause no other for this long.
@@ -86,7 +86,7 @@ final class CheckResultArbiter {
                 failure,
                 own.address(),
                 own.status(),
-                new ProbeTargetDetails(own.observed().certificateExpiry(), said, true));
+                new ProbeResultDetails(own.observed().certificateExpiry(), said, true));
     }
 
     private Optional<FailureReason> failure(ProbeResult own, HaproxyServerReport report) {

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.FollowedServer;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.FollowedHaproxyServer;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -85,9 +85,9 @@ public final class FallThresholdGuards implements ProbeListener, Stage {
         }
         FallThresholdGuard guard = guards.computeIfAbsent(backend.id(), _ -> new FallThresholdGuard());
         boolean copied = backend.followed()
-                .filter(server -> server.checking() != FollowedServer.Checking.AS_WRITTEN)
+                .filter(server -> server.checking() != FollowedHaproxyServer.Checking.AS_WRITTEN)
                 .isPresent();
-        return guard.holdsBack(backend.check(), result, service.section() == Section.HTTP, fall)
+        return guard.holdsBack(backend.check(), result, service.section() == ServicesYamlSection.HTTP, fall)
                 && report.state() == HaproxyServerReport.State.UP
                 && report.check()
                         .filter(check -> copied

@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.FollowedServer;
+import org.bolabaden.outrider.config.registry.FollowedHaproxyServer;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
+import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -51,7 +51,7 @@ public final class FollowedServerCheckFilter implements ProbeListener, Stage {
         Map<BackendId, Member> next = new HashMap<>();
         for (Service service : running.registry().services().values()) {
             for (Backend backend : service.backends()) {
-                if (checking(backend) != FollowedServer.Checking.AS_WRITTEN) {
+                if (checking(backend) != FollowedHaproxyServer.Checking.AS_WRITTEN) {
                     Member known = members.get(backend.id());
                     next.put(
                             backend.id(),
@@ -67,8 +67,8 @@ public final class FollowedServerCheckFilter implements ProbeListener, Stage {
         members = next;
     }
 
-    private static FollowedServer.Checking checking(Backend backend) {
-        return backend.followed().map(FollowedServer::checking).orElse(FollowedServer.Checking.AS_WRITTEN);
+    private static FollowedHaproxyServer.Checking checking(Backend backend) {
+        return backend.followed().map(FollowedHaproxyServer::checking).orElse(FollowedHaproxyServer.Checking.AS_WRITTEN);
     }
 
     /** Takes what HAProxy says of its servers now, and returns those whose news is worth a check. */
@@ -129,7 +129,7 @@ public final class FollowedServerCheckFilter implements ProbeListener, Stage {
         if (member == null) {
             return Optional.empty();
         }
-        boolean spared = checking(backend) == FollowedServer.Checking.IN_DOUBT
+        boolean spared = checking(backend) == FollowedHaproxyServer.Checking.IN_DOUBT
                 && !member.evidence().needsConnection();
         return report(backend.id())
                 .filter(report -> spared
@@ -145,7 +145,7 @@ public final class FollowedServerCheckFilter implements ProbeListener, Stage {
                 Optional.empty(),
                 HostName.literal(at.host()).map(address -> new InetSocketAddress(address, at.port())),
                 0,
-                ProbeTargetDetails.SILENCE);
+                ProbeResultDetails.SILENCE);
     }
 
     @Override

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Balance;
+import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -49,7 +49,7 @@ record EligibleBackends(Service service, List<Backend> up, Set<BackendId> doubte
      * Returns true if weights alone decide which backend gets a request, and neither a cookie nor the open connections.
      */
     boolean goByWeight() {
-        return service.balance() == Balance.ROUNDROBIN
+        return service.balance() == BalanceAlgorithm.ROUNDROBIN
                 && !service.site().sticky()
                 && service.route().filter(DiscoveredRoute::sticky).isEmpty();
     }

@@ -42,7 +42,7 @@ record LatencyComparison(double own, double twin) {
 
     /** Returns false if no request may be sent, or a login would answer it. */
     static boolean canTell(EligibleBackends twins) {
-        return FrontPageProbes.canCompare(twins)
+        return FrontPageProbeResults.canCompare(twins)
                 && twins.service().route().stream().allMatch(route -> route.guard() == GuardMiddlewareKind.NONE);
     }
 
@@ -53,7 +53,7 @@ record LatencyComparison(double own, double twin) {
                 .collect(Collectors.partitioningBy(
                         Backend::local,
                         Collectors.mapping(
-                                backend -> FrontPageProbes.askOnce(
+                                backend -> FrontPageProbeResults.askOnce(
                                         twins.service(), backend, "race-" + number % NAMES, TIMEOUT, prober),
                                 Collectors.toList())));
         CompletableFuture<Double> own = quickest(asked.getOrDefault(true, List.of()), LatencyComparison::ownTime);

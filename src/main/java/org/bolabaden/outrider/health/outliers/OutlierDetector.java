@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * comparisons has to confirm it:
  *
  * <ol>
- *   <li>Outrider asks every twin for the {@linkplain FrontPageProbes front page}, and only the suspect fails.
+ *   <li>Outrider asks every twin for the {@linkplain FrontPageProbeResults front page}, and only the suspect fails.
  *   <li>In a {@link Trial} the twins get nearly all requests. Errors that lie in the requests follow them, and the
  *       suspect is cleared. Errors that lie in the suspect stay there.
  * </ol>
@@ -58,16 +58,16 @@ final class OutlierDetector {
     // Traefik counts each server separately for at least this long, since every switch costs it a reload.
     private static final Duration COUNTED_APART = Duration.ofMinutes(10);
 
-    private final RecentOutcomes recent = new RecentOutcomes();
+    private final RecentRequestOutcomes recent = new RecentRequestOutcomes();
     private final Map<BackendId, OutlierState> suspicions = new HashMap<>();
     private final Map<BackendId, Instant> lastDown = new HashMap<>();
-    private FrontPageProbes pages = FrontPageProbes.NOT_ASKED;
+    private FrontPageProbeResults pages = FrontPageProbeResults.NOT_ASKED;
     private Optional<Instant> suspiciousSince = Optional.empty();
     private Instant nextTrial = Instant.MIN;
     private Instant middlewareSuspectUntil = Instant.MIN;
     private Instant apartUntil = Instant.MIN;
     private boolean wantsFrontPages;
-    private Optional<SiteErrors> failing = Optional.empty();
+    private Optional<SiteWideErrorRate> failing = Optional.empty();
 
     /** Records by how much the backends' counters have grown. */
     void count(Instant now, Set<BackendId> backends, RequestOutcomes outcomes) {
@@ -81,7 +81,7 @@ final class OutlierDetector {
         }
     }
 
-    void take(FrontPageProbes answers) {
+    void take(FrontPageProbeResults answers) {
         pages = answers;
     }
 
@@ -113,7 +113,7 @@ final class OutlierDetector {
             apartUntil = now.plus(COUNTED_APART);
         }
         wantsFrontPages = suspicious
-                && FrontPageProbes.canCompare(twins)
+                && FrontPageProbeResults.canCompare(twins)
                 && (blocked || hasNewFailures(twins))
                 && now.isAfter(pages.asked().plus(BETWEEN_FRONT_PAGES));
         twins.up().stream()
@@ -128,7 +128,7 @@ final class OutlierDetector {
                 .filter(_ -> recent.since(now.minus(ERRORS_REMEMBERED), serving(twins))
                                 .bad()
                         > 0)
-                .flatMap(_ -> SiteErrors.of(recent.latest(2 * LATEST, serving(twins))));
+                .flatMap(_ -> SiteWideErrorRate.of(recent.latest(2 * LATEST, serving(twins))));
     }
 
     /** The proxies count the comparisons of all nodes too. Where no twin serves its front page, one must not bring on the next. */
@@ -136,7 +136,7 @@ final class OutlierDetector {
         int copies = twins.up().size();
         return !pages.failing().keySet().containsAll(twins.ids())
                 || recent.since(pages.asked(), twins.ids()).bad()
-                        > (long) FrontPageProbes.REQUESTS_EACH * copies * (copies + 1);
+                        > (long) FrontPageProbeResults.REQUESTS_EACH * copies * (copies + 1);
     }
 
     private boolean needsCountsApart(boolean suspicious, Instant now) {
@@ -278,7 +278,7 @@ final class OutlierDetector {
         return Map.copyOf(suspicions);
     }
 
-    Optional<SiteErrors> failing() {
+    Optional<SiteWideErrorRate> failing() {
         return failing;
     }
 

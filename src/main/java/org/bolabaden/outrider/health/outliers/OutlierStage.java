@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
@@ -29,21 +29,21 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseSource;
+import org.bolabaden.outrider.support.cause.FaultCauseProvider;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.bolabaden.outrider.support.observe.ResponseTimes;
-import org.bolabaden.outrider.support.observe.SampledMeters;
+import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Looks at the proxies' counters once a second on a thread of its own, and keeps an {@link OutlierDetector} for each site
  * that has visitors. The weights of a pool with many visitors follow each reading of HAProxy.
  */
-public final class OutlierStage implements Stage, CauseSource {
+public final class OutlierStage implements Stage, FaultCauseProvider {
     private static final Duration PACE = Duration.ofSeconds(1);
 
     private final Inputs inputs;
@@ -51,14 +51,14 @@ public final class OutlierStage implements Stage, CauseSource {
     private final EventSink events;
     private final PeriodicWorker worker;
     private final CounterDeltas<BackendId> haproxy = new CounterDeltas<>();
-    private final TraefikOutcomes traefik = new TraefikOutcomes();
+    private final TraefikRequestAttribution traefik = new TraefikRequestAttribution();
     private final MiddlewareFailures middlewares = new MiddlewareFailures();
     private final BackendLatencies latencies = new BackendLatencies();
     private Optional<Map<String, ResponseCounts>> routerCounts = Optional.empty();
     private final Map<ServiceName, OutlierDetector> watches = new HashMap<>();
-    private final Map<ServiceName, CompletableFuture<FrontPageProbes>> asking = new HashMap<>();
-    private final WeightedPools pools;
-    private final ServiceErrorIsolation faults;
+    private final Map<ServiceName, CompletableFuture<FrontPageProbeResults>> asking = new HashMap<>();
+    private final PoolWeightTrackers pools;
+    private final PerServiceExceptionGuard faults;
     private Instant nextWatch = Instant.MIN;
     private Instant traefikMovedAt = Instant.EPOCH;
     private volatile NodeSettings.HealthChecks settings = NodeSettings.HealthChecks.DEFAULT;
@@ -103,8 +103,8 @@ public final class OutlierStage implements Stage, CauseSource {
     /** Creates the stage. It runs {@code replan} whenever {@link #outliers()} has changed. */
     public OutlierStage(Inputs inputs, Runnable replan, EventSink events) {
         this.inputs = inputs;
-        this.faults = new ServiceErrorIsolation(events);
-        this.pools = new WeightedPools(inputs, faults);
+        this.faults = new PerServiceExceptionGuard(events);
+        this.pools = new PoolWeightTrackers(inputs, faults);
         this.replan = replan;
         this.events = events;
         this.worker = new PeriodicWorker(
@@ -212,7 +212,7 @@ public final class OutlierStage implements Stage, CauseSource {
     }
 
     private static boolean isSite(BackendsInRotation.@Nullable Members service) {
-        return service != null && service.service().section() == Section.HTTP && !service.exclusive();
+        return service != null && service.service().section() == ServicesYamlSection.HTTP && !service.exclusive();
     }
 
     private void count(BackendsInRotation rotation, Instant now) {
@@ -225,8 +225,8 @@ public final class OutlierStage implements Stage, CauseSource {
         }
     }
 
-    private void countInTraefik(List<TraefikOutcomes.Counted> grown, Instant now) {
-        for (TraefikOutcomes.Counted counted : grown) {
+    private void countInTraefik(List<TraefikRequestAttribution.Counted> grown, Instant now) {
+        for (TraefikRequestAttribution.Counted counted : grown) {
             count(counted.backends(), counted.outcomes(), now);
             pools.countInTraefik(counted, now);
             if (counted.backends().size() == 1 && counted.outcomes().answered() > 0) {
@@ -262,14 +262,14 @@ public final class OutlierStage implements Stage, CauseSource {
 
     private void judge(OutlierDetector watch, EligibleBackends twins, Instant now) {
         ServiceName service = twins.service().name();
-        CompletableFuture<FrontPageProbes> asked = asking.get(service);
+        CompletableFuture<FrontPageProbeResults> asked = asking.get(service);
         if (asked != null && asked.isDone()) {
             watch.take(asked.join());
             asking.keySet().remove(service);
         }
         watch.judge(twins, now);
         if (watch.wantsFrontPages() && !asking.containsKey(service)) {
-            asking.put(service, FrontPageProbes.ask(twins, inputs.prober(), now));
+            asking.put(service, FrontPageProbeResults.ask(twins, inputs.prober(), now));
         }
     }
 
@@ -297,17 +297,17 @@ public final class OutlierStage implements Stage, CauseSource {
         return Stream.concat(
                         report.causes(now, watchTime()).stream(),
                         overloaded.entrySet().stream()
-                                .map(pool -> WeightedPools.overload(pool.getKey(), pool.getValue(), now)))
+                                .map(pool -> PoolWeightTrackers.overload(pool.getKey(), pool.getValue(), now)))
                 .toList();
     }
 
     /** Returns the sites of which many requests fail while no backend is to blame. */
-    public Map<ServiceName, SiteErrors> errors() {
+    public Map<ServiceName, SiteWideErrorRate> errors() {
         return report.failing();
     }
 
     /** Adds the gauge, which has series only for ejected backends. */
-    public void register(SampledMeters meters) {
+    public void register(DynamicSeriesMeters meters) {
         meters.gauges(
                 "outrider.backend.ejected",
                 "1 while the backend is ejected, or gets only test traffic, because it failed clients'"

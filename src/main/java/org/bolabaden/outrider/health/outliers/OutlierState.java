@@ -48,7 +48,7 @@ sealed interface OutlierState {
 
         boolean acquits(RequestOutcomes suspect, Instant now) {
             return (suspect.requests() >= REQUESTS_NEEDED && suspect.badShare() < OutlierDetector.SUSPICIOUS_SHARE)
-                    || now.isAfter(since.plus(RecentOutcomes.KEPT));
+                    || now.isAfter(since.plus(RecentRequestOutcomes.KEPT));
         }
     }
 

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.weights.PoolShares;
+import org.bolabaden.outrider.health.weights.PoolWeightAdjustments;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.observe.Event;
  */
 public record Outliers(
         Map<BackendId, String> ejected,
-        Map<ServiceName, PoolShares> shares,
+        Map<ServiceName, PoolWeightAdjustments> shares,
         Set<ServiceName> countedApart,
         Set<ServiceName> byLoad,
         Set<ServiceName> sharedLately) {
@@ -48,6 +48,6 @@ public record Outliers(
     }
 
     private Optional<String> spillover(ServiceName service) {
-        return shares.getOrDefault(service, PoolShares.NONE).localShares();
+        return shares.getOrDefault(service, PoolWeightAdjustments.NONE).localShares();
     }
 }

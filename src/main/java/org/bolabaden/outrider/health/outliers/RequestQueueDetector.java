@@ -3,8 +3,8 @@ package org.bolabaden.outrider.health.outliers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.bolabaden.outrider.health.weights.LocalQueue;
-import org.bolabaden.outrider.health.weights.LocalQueue.Finding;
+import org.bolabaden.outrider.health.weights.LocalQueueingEvidence;
+import org.bolabaden.outrider.health.weights.LocalQueueingEvidence.Finding;
 
 /**
  * Tells whether requests queue at this node's copy behind Traefik. Time is an argument, and nothing here does I/O.
@@ -154,21 +154,21 @@ final class RequestQueueDetector {
                         .isPresent();
     }
 
-    LocalQueue finding(Instant now) {
+    LocalQueueingEvidence finding(Instant now) {
         Optional<LatencyComparison> race =
                 last.filter(_ -> racedAt.plus(LONGEST_PAUSE).plus(FRESH).isAfter(now));
         if (race.isPresent() && losses >= neededLosses()) {
-            return new LocalQueue(Finding.PROVEN, words(race.get()));
+            return new LocalQueueingEvidence(Finding.PROVEN, words(race.get()));
         }
         if (race.isPresent() && noRoom) {
-            return new LocalQueue(Finding.NO_ROOM, "");
+            return new LocalQueueingEvidence(Finding.NO_ROOM, "");
         }
         return fresh(now)
                 .filter(reading -> reading.open() >= SUSPICIOUS_OPEN)
                 .flatMap(reading -> times.risenFrom()
                         .map(from -> "latency rose from " + millis(from) + " to " + millis(reading.time())))
-                .map(evidence -> new LocalQueue(Finding.PROVEN, evidence))
-                .orElse(new LocalQueue(Finding.DOUBTED, ""));
+                .map(evidence -> new LocalQueueingEvidence(Finding.PROVEN, evidence))
+                .orElse(new LocalQueueingEvidence(Finding.DOUBTED, ""));
     }
 
     private static String words(LatencyComparison race) {

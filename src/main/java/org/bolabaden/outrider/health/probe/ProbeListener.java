@@ -40,7 +40,7 @@ public interface ProbeListener {
      * @param doubted whether the check was requested outside the schedule
      * @return the budget of the edge that the check goes through; empty if it has none
      */
-    default Optional<CheckBudgetCharge> charge(Backend backend, boolean doubted) {
+    default Optional<CheckThrottlePolicy> charge(Backend backend, boolean doubted) {
         return Optional.empty();
     }
 

@@ -22,7 +22,7 @@ public record ProbeResult(
         Optional<FailureReason> failure,
         Optional<InetSocketAddress> address,
         int status,
-        ProbeTargetDetails observed) {
+        ProbeResultDetails observed) {
     // With these failures nothing came back, so the host or the network may be dead. DNS failures count too: they say
     // nothing of the host, and may come from this machine's own resolver.
     private static final Set<FailureReason.Kind> SILENT =
@@ -35,7 +35,7 @@ public record ProbeResult(
             Optional<FailureReason> failure,
             Optional<InetSocketAddress> address,
             int status) {
-        this(at, timings, failure, address, status, ProbeTargetDetails.NOTHING);
+        this(at, timings, failure, address, status, ProbeResultDetails.NOTHING);
     }
 
     /** Returns true if anything came from the backend's host, even a refusal. A command's report does not count. */

@@ -21,13 +21,13 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.CauseSource;
+import org.bolabaden.outrider.support.cause.FaultCauseProvider;
 
 /**
- * Asks the backends of {@linkplain RedisPools Redis pools} for their roles, and reports a pool that has a primary and a
+ * Asks the backends of {@linkplain RedisPoolHeuristics Redis pools} for their roles, and reports a pool that has a primary and a
  * replica. It has no schedule: a question follows a check that has passed, so a backend that is down gets none.
  */
-public final class MixedRolePoolDetector implements Stage, CauseSource {
+public final class MixedRolePoolDetector implements Stage, FaultCauseProvider {
 
     private static final ServiceName ASKING = new ServiceName("role.outrider.invalid");
 
@@ -84,7 +84,7 @@ public final class MixedRolePoolDetector implements Stage, CauseSource {
     void follow() {
         Map<BackendId, Member> next = new HashMap<>();
         for (Service service : written.get().services().values()) {
-            for (Backend backend : RedisPools.askable(service)) {
+            for (Backend backend : RedisPoolHeuristics.askable(service)) {
                 Member known = members.get(backend.id());
                 next.put(
                         backend.id(),
@@ -145,7 +145,7 @@ public final class MixedRolePoolDetector implements Stage, CauseSource {
                                 primary.id().endpoint() + " is a primary and "
                                         + replica.id().endpoint()
                                         + " is a replica, which refuses writes, but both get sessions",
-                                "Add the line 'primary: " + RedisPools.nameOf(primary, service) + "' to tcp."
+                                "Add the line 'primary: " + RedisPoolHeuristics.nameOf(primary, service) + "' to tcp."
                                         + service.name()
                                         + " in services.yaml. For failover, set sentinel instead (docs/reference/services.md#redis).",
                                 now)));

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.answers.PrimaryFacts;
+import org.bolabaden.outrider.health.sentinel.answers.PrimaryServerInfo;
 import org.bolabaden.outrider.health.sentinel.answers.ServerInfo;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
@@ -31,7 +31,7 @@ final class DataLossWatch {
     private record Seen(Endpoint primary, ServerInfo info) {}
 
     /** Compares each primary with its last report, and returns the new restart and persistence events. */
-    List<Event> look(PrimaryTracker.Snapshot snapshot, Map<Endpoint, PrimaryFacts> facts, Instant now) {
+    List<Event> look(PrimaryTracker.Snapshot snapshot, Map<Endpoint, PrimaryServerInfo> facts, Instant now) {
         seen.keySet().retainAll(snapshot.services());
         warned.retain(snapshot.services());
         losses.keySet().retainAll(snapshot.services());
@@ -39,7 +39,7 @@ final class DataLossWatch {
         List<Event> events = new ArrayList<>();
         snapshot.finders()
                 .forEach((service, detector) -> detector.offeredAt().ifPresent(primary -> {
-                    PrimaryFacts known = facts.getOrDefault(primary, PrimaryFacts.NONE);
+                    PrimaryServerInfo known = facts.getOrDefault(primary, PrimaryServerInfo.NONE);
                     known.info()
                             .flatMap(info -> restart(service, new Seen(primary, info), now))
                             .ifPresent(events::add);

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
 import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
 import org.bolabaden.outrider.health.sentinel.decision.Failover;
 import org.bolabaden.outrider.health.sentinel.decision.LastRoleReplies;
-import org.bolabaden.outrider.health.sentinel.decision.MasterTracker;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.RolePrimaryDetector;
@@ -94,19 +94,19 @@ public record PrimaryStatus(
         return new PrimaryStatus(
                 followed.service(),
                 switch (detector) {
-                    case MasterTracker tracker -> "sentinel";
+                    case SentinelPrimaryDetector tracker -> "sentinel";
                     case RolePrimaryDetector byRole -> "role";
                     case StaticPrimaryDetector byHand -> "by hand";
                 },
                 Optional.of(followed.master()).filter(name -> !name.isEmpty()),
                 detector.primary(),
-                detector instanceof MasterTracker tracker ? sentinels(tracker, sentinels) : List.of(),
+                detector instanceof SentinelPrimaryDetector tracker ? sentinels(tracker, sentinels) : List.of(),
                 servers(detector, servers),
                 detector.offeredAt().flatMap(address -> minReplicas.getOrDefault(address, Optional.empty())),
                 detector.timeline().all());
     }
 
-    private static List<OfSentinel> sentinels(MasterTracker tracker, List<ConnectionStatus> reached) {
+    private static List<OfSentinel> sentinels(SentinelPrimaryDetector tracker, List<ConnectionStatus> reached) {
         return reached.stream()
                 .filter(one -> one.services().contains(tracker.followed().service()))
                 .sorted(Comparator.comparing(ConnectionStatus::address))
@@ -133,7 +133,7 @@ public record PrimaryStatus(
         List<OfServer> all = new ArrayList<>();
         Optional<LastRoleReplies> roles =
                 switch (detector) {
-                    case MasterTracker tracker -> Optional.of(tracker.reports().roles());
+                    case SentinelPrimaryDetector tracker -> Optional.of(tracker.reports().roles());
                     case RolePrimaryDetector byRole -> Optional.of(byRole.roles());
                     case StaticPrimaryDetector byHand -> Optional.empty();
                 };

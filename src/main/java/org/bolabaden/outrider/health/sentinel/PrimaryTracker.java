@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.PrimarySource;
+import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.answers.MinReplicas;
-import org.bolabaden.outrider.health.sentinel.decision.CurrentPrimary;
-import org.bolabaden.outrider.health.sentinel.decision.MasterTracker;
+import org.bolabaden.outrider.health.sentinel.decision.LastPrimaryDecision;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
@@ -59,21 +59,21 @@ public final class PrimaryTracker {
 
     private PrimaryDetector follow(SinglePrimaryService watch, @Nullable PrimaryDetector before, Instant now) {
         return switch (watch.source()) {
-            case PrimarySource.Sentinels sentinels -> {
+            case PrimaryDetectionMethod.Sentinels sentinels -> {
                 TrackedMaster followed = TrackedMaster.of(watch, sentinels.settings());
                 SavedPrimary old = remembered(watch.service(), SavedPrimary.bySentinels(followed.master()));
-                yield before instanceof MasterTracker known
+                yield before instanceof SentinelPrimaryDetector known
                         ? known.following(followed)
-                        : MasterTracker.begin(followed, old.standing(), old.timeline(), now);
+                        : SentinelPrimaryDetector.begin(followed, old.standing(), old.timeline(), now);
             }
-            case PrimarySource.ByRole _ -> {
+            case PrimaryDetectionMethod.ByRole _ -> {
                 TrackedMaster followed = withoutSentinels(watch);
                 SavedPrimary old = remembered(watch.service(), SavedPrimary.BY_ROLE);
                 yield before instanceof RolePrimaryDetector known
                         ? known.following(followed)
                         : RolePrimaryDetector.begin(followed, old.standing(), old.timeline(), now);
             }
-            case PrimarySource.Named named ->
+            case PrimaryDetectionMethod.Named named ->
                 new StaticPrimaryDetector(
                         withoutSentinels(watch),
                         named.backend(),
@@ -91,7 +91,7 @@ public final class PrimaryTracker {
     private SavedPrimary remembered(ServiceName service, String source) {
         return Optional.ofNullable(remembered.get(service))
                 .filter(old -> old.source().equals(source))
-                .orElseGet(() -> new SavedPrimary(service, source, CurrentPrimary.NONE, List.of()));
+                .orElseGet(() -> new SavedPrimary(service, source, LastPrimaryDecision.NONE, List.of()));
     }
 
     /**
@@ -203,7 +203,7 @@ public final class PrimaryTracker {
         /** Returns what the next failover depends on, for each service with Sentinels. */
         List<FailoverReadiness> readiness(SentinelConnector connector) {
             return finders.values().stream()
-                    .flatMap(detector -> detector instanceof MasterTracker tracker
+                    .flatMap(detector -> detector instanceof SentinelPrimaryDetector tracker
                             ? Stream.of(FailoverReadiness.of(tracker, connector))
                             : Stream.empty())
                     .toList();

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.health.sentinel.answers.Epoch;
 import org.bolabaden.outrider.health.sentinel.answers.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
 import org.bolabaden.outrider.health.sentinel.decision.FailoverDecision;
-import org.bolabaden.outrider.health.sentinel.decision.MasterTracker;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.Sentinel;
@@ -55,7 +55,7 @@ public final class PrimaryWarnings {
                 problems.put(List.of("unknown", service), new Wrong(UNKNOWN, event));
             }
             minReplicas(service, detector, minReplicas).ifPresent(events::add);
-            if (detector instanceof MasterTracker tracker) {
+            if (detector instanceof SentinelPrimaryDetector tracker) {
                 quorum(service, tracker, now, problems).ifPresent(events::add);
                 disagreements(service, tracker, problems);
                 if (tracker.refusesTheNamed() && tracker.ruling() instanceof FailoverDecision.Keep keep) {
@@ -88,7 +88,7 @@ public final class PrimaryWarnings {
 
     /** Notes a missing majority of the Sentinels, and returns an event when the majority is back. */
     private Optional<Event> quorum(
-            ServiceName service, MasterTracker tracker, Instant now, Map<List<Object>, Wrong> problems) {
+            ServiceName service, SentinelPrimaryDetector tracker, Instant now, Map<List<Object>, Wrong> problems) {
         List<Object> topic = List.of("quorum", service);
         if (!tracker.majorityAt().plus(NO_QUORUM).isAfter(now)) {
             Event event = Event.warn("sentinel_no_quorum")
@@ -105,7 +105,7 @@ public final class PrimaryWarnings {
     }
 
     /** Notes each counted Sentinel that names another primary, or a later epoch, than the majority does. */
-    private static void disagreements(ServiceName service, MasterTracker tracker, Map<List<Object>, Wrong> problems) {
+    private static void disagreements(ServiceName service, SentinelPrimaryDetector tracker, Map<List<Object>, Wrong> problems) {
         Map<SentinelId, Sentinel> sentinels = new HashMap<>(tracker.heard());
         sentinels.keySet().retainAll(tracker.roster().members());
         Map<Map.Entry<Endpoint, Epoch>, Long> counts = sentinels.values().stream()

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
-import org.bolabaden.outrider.support.observe.SampledMeters;
+import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 
 /**
  * The meters of Sentinels and primaries: {@code outrider_sentinel_up}, {@code outrider_sentinel_primary}, one series
@@ -38,7 +38,7 @@ public final class SentinelMetrics {
                 .increment();
     }
 
-    public void register(SampledMeters meters) {
+    public void register(DynamicSeriesMeters meters) {
         meters.gauges("outrider.sentinel.up", "1 while the sentinel is subscribed to and answers.", this::reached);
         meters.gauges("outrider.sentinel.primary", "1 for the address that is offered as the primary.", this::offered);
         meters.counters("outrider.sentinel.switches", "Changes of the Redis primary, by result.", this::switched);

@@ -97,7 +97,7 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
             Backend backend, ProbeResult result, Optional<HaproxyServerReport> report) {
         return Optional.ofNullable(services.get(backend.id().service()))
                 .flatMap(service -> standby(service, backend, result, report))
-                .map(why -> RoleChecks.isPostgres(backend, report) && isPortClosed(backend, result.at())
+                .map(why -> RoleCheckRecognizer.isPostgres(backend, report) && isPortClosed(backend, result.at())
                         ? new FailureReason(FailureReason.Kind.REFUSED)
                         : why);
     }
@@ -107,15 +107,15 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
         boolean passesOurs = result.failure()
                 .filter(why -> !why.kind().equals(FailureReason.Kind.HAPROXY))
                 .isEmpty();
-        boolean aboutHealth = RoleChecks.asksForHealth(backend.check()) && !result.passed();
-        if (!RoleChecks.byFiles(service)
+        boolean aboutHealth = RoleCheckRecognizer.asksForHealth(backend.check()) && !result.passed();
+        if (!RoleCheckRecognizer.byFiles(service)
                 .orElseGet(() -> !aboutHealth
                         && report.filter(one -> pools.asksRole(backend, one)).isPresent())) {
             return Optional.empty();
         }
-        boolean declinesOurs = RoleChecks.declines(backend.check(), result);
+        boolean declinesOurs = RoleCheckRecognizer.declines(backend.check(), result);
         if (report.filter(HaproxyServerReport::declines).isPresent()
-                && (declinesOurs || (passesOurs && !RoleChecks.isSealedVault(backend.check(), result)))) {
+                && (declinesOurs || (passesOurs && !RoleCheckRecognizer.isSealedVault(backend.check(), result)))) {
             return Optional.of(FailureReason.STANDBY_IN_HAPROXY);
         }
         return declinesOurs && !passesOurs && mayGoOut(service, backend)

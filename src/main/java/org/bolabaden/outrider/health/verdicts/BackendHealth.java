@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.settings.HealthRules.FlapDamping;
+import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSettings.FlapDamping;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 
@@ -95,7 +95,7 @@ public record BackendHealth(
         record Rising(int passes) implements State {}
 
         /** The state after one more check. */
-        default State next(boolean passed, Thresholds thresholds) {
+        default State next(boolean passed, RiseFallThresholds thresholds) {
             return switch (this) {
                 case Unverified _, Suspected _, Absent _ -> passed ? new Up() : new Down();
                 case Up _, Unpassed _, Busy _ -> passed ? new Up() : failed(1, thresholds);
@@ -105,16 +105,16 @@ public record BackendHealth(
             };
         }
 
-        private static State failed(int times, Thresholds thresholds) {
+        private static State failed(int times, RiseFallThresholds thresholds) {
             return times >= thresholds.fall() ? new Down() : new Falling(times);
         }
 
-        private static State passed(int times, Thresholds thresholds) {
+        private static State passed(int times, RiseFallThresholds thresholds) {
             return times >= thresholds.rise() ? new Up() : new Rising(times);
         }
 
         /** Returns the state after a failed check that must not take a serving backend out. */
-        default State excused(Thresholds thresholds) {
+        default State excused(RiseFallThresholds thresholds) {
             State next = next(status() == BackendVerdict.Status.DOWN, thresholds);
             return next.status() == status() && !(this instanceof Unpassed) ? next : new Unpassed();
         }
@@ -145,7 +145,7 @@ public record BackendHealth(
      * @param guarded whether unanswered checks count only when the network is known to work
      * @param credit how much a failure of this check counts
      */
-    record Rules(Thresholds thresholds, Optional<FlapDamping> flap, boolean guarded, CheckFailurePolicy credit) {}
+    record Rules(RiseFallThresholds thresholds, Optional<FlapDamping> flap, boolean guarded, CheckFailurePolicy credit) {}
 
     /**
      * Counts the changes of a backend's verdict.
@@ -213,7 +213,7 @@ public record BackendHealth(
      *
      * @param finished when the check ended
      */
-    public BackendHealth after(ProbeResult result, Instant finished, Thresholds thresholds) {
+    public BackendHealth after(ProbeResult result, Instant finished, RiseFallThresholds thresholds) {
         return after(result, finished, new Rules(thresholds, Optional.empty(), false, CheckFailurePolicy.FULL));
     }
 

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.health.verdicts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.settings.HealthRules.SlowPace;
+import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSettings.SlowPace;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
 
 /**

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.settings.HealthRules;
+import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -50,13 +50,13 @@ public final class HealthTracker implements ProbeListener, Stage {
     private final DoubleSupplier random;
     private final Consumer<BackendVerdictChange> listener;
     private final ReachabilityCheck reachability;
-    private final CheckPacing pacing;
-    private final OwnPartitionDetector watch;
+    private final RelaxedIntervalPolicy pacing;
+    private final NodeIsolationDetector watch;
     private final BusyBackendDetector busyWatch;
     private final Map<BackendId, BackendHealth> health = new ConcurrentHashMap<>();
     // The count rises after each write that may have changed a status.
     private final AtomicLong statusChanges = new AtomicLong();
-    private final MemoizedResult<StatusSummary> summary = new MemoizedResult<>();
+    private final MemoizedResult<BackendStatusSummary> summary = new MemoizedResult<>();
     private Map<BackendId, Backend> listed = Map.of();
     // The checks that have passed for at least one backend of their service, and the backends for which they passed.
     private final Set<Asked> passed = new HashSet<>();
@@ -74,11 +74,11 @@ public final class HealthTracker implements ProbeListener, Stage {
      * @param guarded whether the isolation guard is on
      */
     public record Judgement(
-            Thresholds thresholds, CheckInterval cadence, Optional<HealthRules.FlapDamping> flap, boolean guarded) {
+            RiseFallThresholds thresholds, CheckInterval cadence, Optional<HealthCheckDampingSettings.FlapDamping> flap, boolean guarded) {
         public static Judgement of(NodeSettings.HealthChecks settings) {
-            HealthRules rules = settings.judgement();
+            HealthCheckDampingSettings rules = settings.judgement();
             return new Judgement(
-                    new Thresholds(settings.consecutiveFailures(), settings.recovery()),
+                    new RiseFallThresholds(settings.consecutiveFailures(), settings.recovery()),
                     new CheckInterval(settings.fastInterval(), settings.jitter(), rules.slowPace()),
                     rules.flap(),
                     rules.isolation().isPresent());
@@ -106,7 +106,7 @@ public final class HealthTracker implements ProbeListener, Stage {
             DoubleSupplier random,
             Consumer<BackendVerdictChange> listener,
             ReachabilityCheck reachability,
-            CheckPacing pacing,
+            RelaxedIntervalPolicy pacing,
             OnDemandChecks extra) {
         this.judgement = judgement;
         this.clock = clock;
@@ -115,7 +115,7 @@ public final class HealthTracker implements ProbeListener, Stage {
         this.reachability = reachability;
         this.pacing = pacing;
         this.busyWatch = new BusyBackendDetector(extra, clock, health);
-        this.watch = new OwnPartitionDetector(reachability);
+        this.watch = new NodeIsolationDetector(reachability);
     }
 
     /** Sets the backends that are judged. Those that stay keep their health; new ones start unverified. */
@@ -386,8 +386,8 @@ public final class HealthTracker implements ProbeListener, Stage {
     }
 
     /** Returns which of the registry's backends are not up. It walks through them only after a change. */
-    public StatusSummary summary(Registry registry) {
-        return summary.of(List.of(registry, statusChanges.get()), () -> StatusSummary.of(registry, health));
+    public BackendStatusSummary summary(Registry registry) {
+        return summary.of(List.of(registry, statusChanges.get()), () -> BackendStatusSummary.of(registry, health));
     }
 
     /** Returns a copy of every backend's verdict. */

@@ -21,7 +21,7 @@ final class CanaryWeightGuard {
     }
 
     /** Returns the lowered shares, raised as far as it takes to keep each canary below twice its configured share. */
-    static Map<BackendId, WeightShare> protect(List<PoolMember> members, Map<BackendId, WeightShare> lowered) {
+    static Map<BackendId, ReducedWeight> protect(List<PoolMember> members, Map<BackendId, ReducedWeight> lowered) {
         double allowed =
                 MAX_SHED * members.stream().mapToInt(PoolMember::weight).sum();
         double shed = members.stream()
@@ -34,11 +34,11 @@ final class CanaryWeightGuard {
                 .collect(Collectors.toMap(Map.Entry::getKey, one -> raised(one.getValue(), allowed / shed)));
     }
 
-    private static WeightShare raised(WeightShare share, double part) {
-        return new WeightShare(new Percent(100 - (int) Math.ceil(part * lost(share))), share.why());
+    private static ReducedWeight raised(ReducedWeight share, double part) {
+        return new ReducedWeight(new Percent(100 - (int) Math.ceil(part * lost(share))), share.why());
     }
 
-    private static int lost(@Nullable WeightShare share) {
+    private static int lost(@Nullable ReducedWeight share) {
         return share == null ? 0 : 100 - share.percent().points();
     }
 }

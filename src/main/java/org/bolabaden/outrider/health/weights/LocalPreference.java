@@ -50,10 +50,10 @@ final class LocalPreference {
      *
      * @param noRoom true if the others have turned out to have no room
      */
-    Optional<String> next(Load load, LocalQueue known, boolean noRoom, double elapsed) {
+    Optional<String> next(Load load, LocalQueueingEvidence known, boolean noRoom, double elapsed) {
         sinceChange += elapsed;
         queuedFor = load.queue().isPresent() ? queuedFor + Math.min(elapsed, LASTING / 2) : 0;
-        boolean watched = known.finding() != LocalQueue.Finding.UNWATCHED;
+        boolean watched = known.finding() != LocalQueueingEvidence.Finding.UNWATCHED;
         if (shares.isEmpty()) {
             reason(load, known).ifPresent(why -> begin(load, why));
             return shares;
@@ -76,7 +76,7 @@ final class LocalPreference {
         return shares;
     }
 
-    private Optional<String> reason(Load load, LocalQueue known) {
+    private Optional<String> reason(Load load, LocalQueueingEvidence known) {
         if (sinceChange < retry) {
             return Optional.empty();
         }

@@ -60,10 +60,10 @@ final class SpilloverLimit {
     }
 
     /** Returns the part of its weight that the server keeps; empty if it keeps all. */
-    Optional<WeightShare> lowered() {
+    Optional<ReducedWeight> lowered() {
         return told == 1
                 ? Optional.empty()
-                : Optional.of(new WeightShare(
+                : Optional.of(new ReducedWeight(
                         new Percent(Math.clamp(Math.round(100 * told), 1, 99)),
                         failing ? "many of its requests fail" : "it gets less spillover traffic, because it"
                                 + " is busy too"));

@@ -72,7 +72,7 @@ public final class WeightController {
     private double overloadedFor;
     private double caution = 1;
 
-    private PoolShares shares = PoolShares.NONE;
+    private PoolWeightAdjustments shares = PoolWeightAdjustments.NONE;
 
     /**
      * What may cost a server weight.
@@ -86,8 +86,8 @@ public final class WeightController {
      *
      * @param delay how long the proxy takes to apply a weight
      */
-    public PoolShares step(
-            List<PoolMember> members, Rules rules, LocalQueue queue, Duration sinceLast, Duration delay) {
+    public PoolWeightAdjustments step(
+            List<PoolMember> members, Rules rules, LocalQueueingEvidence queue, Duration sinceLast, Duration delay) {
         double elapsed = Math.max(1, sinceLast.toNanos()) / 1e9;
         record(members, elapsed);
         List<PoolMember> locals = members.stream().filter(PoolMember::preferred).toList();
@@ -95,23 +95,23 @@ public final class WeightController {
         boolean noRoom = !lenders.isEmpty() && lenders.values().stream().allMatch(SpilloverLimit::isUsedUp);
         Optional<String> localShares =
                 prefers ? preference.next(localLoad(locals, rules), queue, noRoom, elapsed) : Optional.empty();
-        Map<BackendId, WeightShare> lowered;
-        if (localShares.isPresent() && queue.spread() != LocalQueue.Spread.BY_WEIGHT) {
-            lowered = lend(members, queue.spread() == LocalQueue.Spread.BY_LOAD_TOGETHER, elapsed);
+        Map<BackendId, ReducedWeight> lowered;
+        if (localShares.isPresent() && queue.spread() != LocalQueueingEvidence.Spread.BY_WEIGHT) {
+            lowered = lend(members, queue.spread() == LocalQueueingEvidence.Spread.BY_LOAD_TOGETHER, elapsed);
         } else {
             lenders.clear();
             List<PoolMember> serving = prefers && localShares.isEmpty() && standBy(members) ? locals : members;
             steer(serving, rules, elapsed, Math.max(elapsed, delay.toNanos() / 1e9));
             lowered = CanaryWeightGuard.protect(serving, lowered());
         }
-        shares = new PoolShares(lowered, localShares, overload(members, elapsed));
+        shares = new PoolWeightAdjustments(lowered, localShares, overload(members, elapsed));
         return shares;
     }
 
-    private Map<BackendId, WeightShare> lend(List<PoolMember> members, boolean together, double elapsed) {
+    private Map<BackendId, ReducedWeight> lend(List<PoolMember> members, boolean together, double elapsed) {
         servers.values().forEach(WeightedServer::restore);
         lenders.keySet().retainAll(servers.keySet());
-        Map<BackendId, WeightShare> lowered = new HashMap<>();
+        Map<BackendId, ReducedWeight> lowered = new HashMap<>();
         for (PoolMember member : members) {
             if (!member.preferred()) {
                 SpilloverLimit room = lenders.computeIfAbsent(member.id(), _ -> new SpilloverLimit());
@@ -122,8 +122,8 @@ public final class WeightController {
         return lowered;
     }
 
-    private Map<BackendId, WeightShare> lowered() {
-        Map<BackendId, WeightShare> lowered = new HashMap<>();
+    private Map<BackendId, ReducedWeight> lowered() {
+        Map<BackendId, ReducedWeight> lowered = new HashMap<>();
         servers.forEach((id, server) -> server.lowered().ifPresent(share -> lowered.put(id, share)));
         return lowered;
     }

@@ -31,7 +31,7 @@ final class WeightedServer {
     private boolean slow;
     private boolean failing;
     private WeightFeedbackLoop loop = new WeightFeedbackLoop();
-    private Optional<WeightShare> lowered = Optional.empty();
+    private Optional<ReducedWeight> lowered = Optional.empty();
 
     ServerLatency times() {
         return times;
@@ -58,7 +58,7 @@ final class WeightedServer {
         return loop.share();
     }
 
-    Optional<WeightShare> lowered() {
+    Optional<ReducedWeight> lowered() {
         return lowered;
     }
 
@@ -92,14 +92,14 @@ final class WeightedServer {
         failing =
                 step.rules().errors() && peers.requests() >= 1 && (errors.provesWorseThan(peers.failing()) || failing);
         if (loop.isWhole() && !(peers.hasWholeShare() && (slow || failing || suspicion.isPresent()))) {
-            Optional<WeightShare> relieved = forBacklog(peers, step);
+            Optional<ReducedWeight> relieved = forBacklog(peers, step);
             restore();
             lowered = relieved;
             return false;
         }
         double failures =
                 Math.max(suspicion.isPresent() ? TRIAL_FAILURES : 0, failing ? errors.rate() - 2 * peers.failing() : 0);
-        ServerCost cost = ServerCost.of(slow ? times.mean() : peers.time(), failures, peers);
+        LatencyAndErrorCost cost = LatencyAndErrorCost.of(slow ? times.mean() : peers.time(), failures, peers);
         move(cost, suspicion.isPresent(), step);
         if (isWhole()) {
             boolean passing = slow && lowered.isPresent() && loweredFor < PASSING + PASSING_REQUESTS / step.fullRate();
@@ -109,20 +109,20 @@ final class WeightedServer {
         toldFor += step.elapsed();
         if (hasMoved() || (lowered.isPresent() && toldFor >= RETOLD)) {
             lowered = Optional.of(
-                    new WeightShare(new Percent(Math.clamp(Math.round(100 * share()), 1, 99)), why(cost, suspicion)));
+                    new ReducedWeight(new Percent(Math.clamp(Math.round(100 * share()), 1, 99)), why(cost, suspicion)));
             toldFor = 0;
         }
         return false;
     }
 
     /** A server that carries another's load has less room for a pause. So it sheds a backlog without evidence, until that is gone. */
-    private Optional<WeightShare> forBacklog(PoolRequestTotals peers, Step step) {
+    private Optional<ReducedWeight> forBacklog(PoolRequestTotals peers, Step step) {
         double backlog = queue.beyond(2 * step.fullRate() * peers.unloaded()) - 2 * Math.max(0, peers.queue());
         boolean comparable = step.shedding() && times.isKnown() && peers.hasTime();
         return step.rules()
                 .slowFloor()
                 .filter(_ -> comparable && backlog > (lowered.isPresent() ? BACKLOG / 2 : BACKLOG))
-                .map(floor -> new WeightShare(
+                .map(floor -> new ReducedWeight(
                         new Percent(Math.clamp(floor.points(), BACKLOG_PERCENT, 99)),
                         "it has more pending requests than the other servers"));
     }
@@ -133,7 +133,7 @@ final class WeightedServer {
         return backlog && peers.scatter() < 1.2 && step.caution() < 1.5 ? WITH_A_BACKLOG : step.caution();
     }
 
-    private void move(ServerCost cost, boolean atOnce, Step step) {
+    private void move(LatencyAndErrorCost cost, boolean atOnce, Step step) {
         WeightFeedbackLoop.Pull pull = new WeightFeedbackLoop.Pull(
                 cost.deserved(),
                 least(cost.isMostlyFailures(), step),
@@ -150,7 +150,7 @@ final class WeightedServer {
      * Returns the change of the share that evens out its queue and its peers' within two steps. Its own queue counts only up to what
      * arrives in 0.4 s, so that a hopeless server does not drown the others.
      */
-    private double relief(ServerCost cost, Step step) {
+    private double relief(LatencyAndErrorCost cost, Step step) {
         PoolRequestTotals peers = cost.peers();
         double expected = step.fullRate() * Math.min(peers.unloaded(), loop.level() * cost.time());
         double own = Math.min(queue.beyond(expected), Math.max(4, 0.4 * step.fullRate()));
@@ -160,7 +160,7 @@ final class WeightedServer {
                 / Math.max(6, step.fullRate() * (2 * step.delay() + peers.unloaded() / 2));
     }
 
-    private String why(ServerCost cost, Optional<String> suspicion) {
+    private String why(LatencyAndErrorCost cost, Optional<String> suspicion) {
         if (cost.isMostlyFailures()) {
             return suspicion
                     .map(evidence -> "on trial, and may be ejected as an outlier, because " + evidence)
@@ -169,7 +169,7 @@ final class WeightedServer {
         return slow && cost.deserved() < 1
                 ? "slow: " + millis(times.mean()) + ", the others "
                         + millis(cost.peers().time())
-                : WeightShare.RETURNING;
+                : ReducedWeight.RETURNING;
     }
 
     private double least(boolean byFailures, Step step) {

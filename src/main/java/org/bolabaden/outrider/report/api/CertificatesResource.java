@@ -19,7 +19,7 @@ import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
-import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.api.json.CertificatesJson;
@@ -83,7 +83,7 @@ public class CertificatesResource {
     }
 
     private String whyNot(Optional<String> name) {
-        Optional<CertificateFacts> imported = stages.certificates().held().stream()
+        Optional<CertificateMetadata> imported = stages.certificates().held().stream()
                 .map(CertificateWithKey::facts)
                 .filter(one -> one.origin().method() == CertificateOrigin.Method.IMPORTED)
                 .filter(one -> name.map(one.names()::covers).orElse(true))

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.health.drain.DrainRefusedException;
 import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.drain.TargetParser;
+import org.bolabaden.outrider.health.drain.DrainTargetParser;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
 import org.bolabaden.outrider.report.stages.OperatorActions;
@@ -134,12 +134,12 @@ public class DrainsResource {
     }
 
     private DrainTarget find(String text, @Nullable String kind, Drains drains) {
-        TargetParser lookup =
-                new TargetParser(stages.drainable(), Optional.ofNullable(kind).map(DrainsResource::kind));
+        DrainTargetParser lookup =
+                new DrainTargetParser(stages.drainable(), Optional.ofNullable(kind).map(DrainsResource::kind));
         return switch (lookup.find(text, drains)) {
-            case TargetParser.Found found -> found.target();
-            case TargetParser.Unknown unknown -> throw new NotFoundException(unknown.message());
-            case TargetParser.Ambiguous ambiguous -> throw new BadRequestException(ambiguous.message());
+            case DrainTargetParser.Found found -> found.target();
+            case DrainTargetParser.Unknown unknown -> throw new NotFoundException(unknown.message());
+            case DrainTargetParser.Ambiguous ambiguous -> throw new BadRequestException(ambiguous.message());
         };
     }
 

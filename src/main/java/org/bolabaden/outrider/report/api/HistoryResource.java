@@ -18,11 +18,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.bolabaden.outrider.health.drain.DrainTarget;
-import org.bolabaden.outrider.health.drain.TargetParser;
+import org.bolabaden.outrider.health.drain.DrainTargetParser;
 import org.bolabaden.outrider.report.api.json.OverviewJson;
 import org.bolabaden.outrider.report.history.Incident;
 import org.bolabaden.outrider.report.history.ObservationReport;
-import org.bolabaden.outrider.report.history.ServerSeries;
+import org.bolabaden.outrider.report.history.LatencyWeightSeries;
 import org.bolabaden.outrider.report.history.Uptime;
 import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.report.verdict.Verdict;
@@ -48,7 +48,7 @@ public class HistoryResource {
 
     /** One server's points, from the oldest. It has none if it has had its full weight and no request. */
     @RegisterForReflection
-    public record ServerPoints(String backend, List<ServerSeries.SeriesPoint> points) {}
+    public record ServerPoints(String backend, List<LatencyWeightSeries.SeriesPoint> points) {}
 
     HistoryResource(QueryableStages stages) {
         this.stages = stages;
@@ -111,7 +111,7 @@ public class HistoryResource {
     @Gzipped
     public ServiceSeries series(@QueryParam("service") Optional<String> service) {
         Instant now = Instant.now();
-        Instant oldest = now.minus(ServerSeries.KEPT);
+        Instant oldest = now.minus(LatencyWeightSeries.KEPT);
         return new ServiceSeries(
                 oldest.isAfter(stages.started()) ? oldest : stages.started(),
                 now,
@@ -156,13 +156,13 @@ public class HistoryResource {
      * incidents.
      */
     private String fullName(String written) {
-        return switch (new TargetParser(stages.services(), Optional.empty()).find(written)) {
-            case TargetParser.Found found ->
+        return switch (new DrainTargetParser(stages.services(), Optional.empty()).find(written)) {
+            case DrainTargetParser.Found found ->
                 found.target() instanceof DrainTarget.OfBackend of
                         ? of.backend().service().value()
                         : found.target().toString();
-            case TargetParser.Ambiguous _ -> written;
-            case TargetParser.Unknown unknown -> {
+            case DrainTargetParser.Ambiguous _ -> written;
+            case DrainTargetParser.Unknown unknown -> {
                 Verdict verdict = stages.overview();
                 if (!verdict.nodes().containsKey(written)
                         && !verdict.services().containsKey(written)

@@ -24,13 +24,13 @@ public class PageResource {
     private static final int MAX_CAUSES = 10;
     private static final String NO_VERDICT = "data-is=\"unknown\"><h2 id=\"headline\">Loading</h2>";
 
-    private final PageFiles files;
+    private final StatusPageAssets files;
 
     private final QueryableStages stages;
     private final String policy;
     private final String document;
 
-    PageResource(PageFiles files, QueryableStages stages) {
+    PageResource(StatusPageAssets files, QueryableStages stages) {
         this.stages = stages;
         this.files = files;
         // The style is inlined in the document, so that the first paint waits for no other request.
@@ -60,7 +60,7 @@ public class PageResource {
                 .collect(Collectors.joining());
         String verdict = "data-is=\"%s\"><h2 id=\"headline\">%s</h2><noscript><ul>%s</ul></noscript>"
                 .formatted(overview.condition().word(), HtmlEscaper.text(overview.headline()), causes);
-        return file(PageFiles.PageFile.of(named("index.html").type(), document.replace(NO_VERDICT, verdict)), request);
+        return file(StatusPageAssets.PageFile.of(named("index.html").type(), document.replace(NO_VERDICT, verdict)), request);
     }
 
     /** Returns a script, style or image of the status page. */
@@ -71,11 +71,11 @@ public class PageResource {
         return file.equals("index.html") ? page(request) : file(named(file), request);
     }
 
-    private PageFiles.PageFile named(String name) {
+    private StatusPageAssets.PageFile named(String name) {
         return files.of(name).orElseThrow(() -> new NotFoundException("the page has no " + name));
     }
 
-    private Response file(PageFiles.PageFile file, Request request) {
+    private Response file(StatusPageAssets.PageFile file, Request request) {
         Response.ResponseBuilder unchanged = request.evaluatePreconditions(file.tag());
         Response.ResponseBuilder answer =
                 unchanged != null ? unchanged : Response.ok(file.content()).type(file.type());

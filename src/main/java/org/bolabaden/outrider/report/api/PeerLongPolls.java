@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
-import org.bolabaden.outrider.fleet.peers.PeerExchange;
+import org.bolabaden.outrider.fleet.peers.PeerReportCollector;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.routing.reports.PendingLongPolls;
 import org.bolabaden.outrider.report.stages.QueryableStages;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the long polls of peers that want to learn at once when this node's offered routes change. The requests wait
- * here before they enter the {@code GetConcurrencyLimit}, so that they hold neither a thread nor another client's turn.
+ * here before they enter the {@code GetRequestConcurrencyLimit}, so that they hold neither a thread nor another client's turn.
  */
 @ApplicationScoped
 class PeerLongPolls {
@@ -69,7 +69,7 @@ class PeerLongPolls {
     }
 
     private static long patience(HttpServerRequest request) {
-        return Optional.ofNullable(request.getHeader(PeerExchange.WAIT))
+        return Optional.ofNullable(request.getHeader(PeerReportCollector.WAIT))
                 .filter(wanted -> request.path().equals(NodeReportJson.PATH)
                         && MILLIS.matcher(wanted).matches())
                 .map(wanted -> Math.min(Long.parseLong(wanted), LONGEST_MILLIS))
@@ -84,11 +84,11 @@ class PeerLongPolls {
         return '"' + content + end(view.offers(), view.healthyRoutes());
     }
 
-    private boolean knows(@Nullable String tag, Optional<NodeOffers> offers, Set<String> healthyRoutes) {
+    private boolean knows(@Nullable String tag, Optional<NodeRouteAdvertisement> offers, Set<String> healthyRoutes) {
         return tag != null && tag.endsWith(ownEnd.of(List.of(offers, healthyRoutes), () -> end(offers, healthyRoutes)));
     }
 
-    private static String end(Optional<NodeOffers> offers, Set<String> healthyRoutes) {
+    private static String end(Optional<NodeRouteAdvertisement> offers, Set<String> healthyRoutes) {
         return "-" + Integer.toHexString(31 * offers.hashCode() + healthyRoutes.hashCode()) + '"';
     }
 }

@@ -20,11 +20,11 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.peers.CheckCountReports;
+import org.bolabaden.outrider.fleet.peers.SentProbeCountReports;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.PeerAdmission;
-import org.bolabaden.outrider.fleet.peers.PeerExchange;
+import org.bolabaden.outrider.fleet.peers.PeerReportCollector;
 import org.bolabaden.outrider.fleet.peers.proof.AuthenticationInfoHeader;
 import org.bolabaden.outrider.report.api.access.PeerAuthentication;
 import org.bolabaden.outrider.report.api.json.PeerJson;
@@ -94,9 +94,9 @@ public class PeersResource {
         }
         NodeReport own = stages.report();
         visitor.requireMeans(own.node());
-        Optional.ofNullable(request.getHeader(CheckCountReports.HEADER))
+        Optional.ofNullable(request.getHeader(SentProbeCountReports.HEADER))
                 .ifPresent(stages.peers().checkNotices()::heard);
-        Written now = written(Optional.ofNullable(request.getHeader(PeerExchange.ABOUT))
+        Written now = written(Optional.ofNullable(request.getHeader(PeerReportCollector.ABOUT))
                 .map(this::heardOf)
                 .orElse(own));
         boolean same = now.tag().equals(known);

@@ -8,7 +8,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.drain.TargetParser;
+import org.bolabaden.outrider.health.drain.DrainTargetParser;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.stages.OperatorActions;
 import org.bolabaden.outrider.report.stages.QueryableStages;
@@ -42,7 +42,7 @@ public class PrimariesResource {
         ServiceName name = stages.services().services().keySet().stream()
                 .filter(known -> known.value().equals(service))
                 .findFirst()
-                .orElseThrow(() -> new NotFoundException(TargetParser.noService(service, stages.services())));
+                .orElseThrow(() -> new NotFoundException(DrainTargetParser.noService(service, stages.services())));
         if (!operator.forgetPrimary(name)) {
             throw new NotFoundException(
                     name + " has no saved primary: only a service with 'sentinel' or 'primary: role' has one");

@@ -11,7 +11,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.api.json.StatusJson;
-import org.bolabaden.outrider.report.stages.ForcedChanges;
+import org.bolabaden.outrider.report.stages.ForceReloadOptions;
 import org.bolabaden.outrider.report.stages.OperatorActions;
 import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -52,7 +52,7 @@ public class ReloadResource {
             @QueryParam("allow_shrink") @DefaultValue("false") boolean shrink,
             @QueryParam("fetch") @DefaultValue("true") boolean fetch) {
         guard.require(request);
-        operator.reload(new ForcedChanges(overwrite, shrink, force), fetch);
+        operator.reload(new ForceReloadOptions(overwrite, shrink, force), fetch);
         return StatusJson.reloaded(stages);
     }
 }

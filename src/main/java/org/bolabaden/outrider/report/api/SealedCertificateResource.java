@@ -16,7 +16,7 @@ import java.security.GeneralSecurityException;
 import java.util.Objects;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.peers.proof.EncryptedKeyExchange;
-import org.bolabaden.outrider.fleet.peers.proof.PeerKey;
+import org.bolabaden.outrider.fleet.peers.proof.PeerHmacKey;
 import org.bolabaden.outrider.report.api.access.PeerAuthentication;
 import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -59,7 +59,7 @@ public class SealedCertificateResource {
         }
     }
 
-    private PeerKey token() {
+    private PeerHmacKey token() {
         NodeSettings settings = stages.settings();
         if (settings.certificates().isEmpty()) {
             throw new NotFoundException(

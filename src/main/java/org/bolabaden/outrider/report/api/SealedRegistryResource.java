@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.Objects;
 import org.bolabaden.outrider.fleet.peers.proof.EncryptedKeyExchange;
-import org.bolabaden.outrider.fleet.peers.proof.PeerKey;
+import org.bolabaden.outrider.fleet.peers.proof.PeerHmacKey;
 import org.bolabaden.outrider.report.api.access.PeerAuthentication;
 import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -56,7 +56,7 @@ public class SealedRegistryResource {
         }
     }
 
-    private PeerKey token() {
+    private PeerHmacKey token() {
         if (stages.editions().edition().isEmpty()) {
             throw new NotFoundException(
                     "this node does not share services.yaml: its distribution.yaml lacks 'method: peers'");

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.names.HostResolver;
@@ -220,13 +220,13 @@ public final class DnsPresenceCheck {
     }
 
     /** Returns a fault for each followed name that has repeatedly had no address. */
-    public List<HostNameFault> faults() {
+    public List<SiteRequestPathFault> faults() {
         return missing()
                 .filter(followed::contains)
                 .filter(host ->
                         Optional.ofNullable(known.get(host)).map(Known::misses).orElse(0) >= MISSES_OF_A_FAULT)
                 .sorted()
-                .map(host -> new HostNameFault(host, MISSING))
+                .map(host -> new SiteRequestPathFault(host, MISSING))
                 .toList();
     }
 }

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.PrintableText;
-import org.bolabaden.outrider.support.tls.BrowserNameVerifier;
+import org.bolabaden.outrider.support.tls.BrowserStyleHostnameVerifier;
 import org.bolabaden.outrider.support.tls.PemFiles;
 import org.bolabaden.outrider.support.tls.SystemTrustManager;
 
@@ -45,7 +45,7 @@ final class HandshakeFaults {
                     true));
         }
         X509Certificate leaf = shown.chain().getFirst();
-        if (!HostName.isAddress(host) && !BrowserNameVerifier.covers(leaf, host)) {
+        if (!HostName.isAddress(host) && !BrowserStyleHostnameVerifier.covers(leaf, host)) {
             return Optional.of(new RequestPathStepFault(
                     RequestPathStep.CERTIFICATE,
                     "wrong_certificate",

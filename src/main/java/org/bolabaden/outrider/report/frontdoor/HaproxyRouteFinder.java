@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.FollowedServer;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.FollowedHaproxyServer;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -40,7 +40,7 @@ record HaproxyRouteFinder(NodeSettings settings, HaproxyFrontends.Reading haprox
             return (hosts.isEmpty() ? Stream.of("") : hosts.stream())
                     .map(host -> rendered(visited, host).countedAs(backend));
         }
-        String host = service.section() == Section.TCP
+        String host = service.section() == ServicesYamlSection.TCP
                 ? ""
                 : service.isFollowed()
                         ? service.backends().getFirst().check().askedHost().orElse(visited.name())
@@ -56,9 +56,9 @@ record HaproxyRouteFinder(NodeSettings settings, HaproxyFrontends.Reading haprox
     private static boolean bearsVisits(Service service) {
         Backend first = service.backends().getFirst();
         boolean told = first.followed()
-                .filter(server -> server.checking() == FollowedServer.Checking.AS_WRITTEN)
+                .filter(server -> server.checking() == FollowedHaproxyServer.Checking.AS_WRITTEN)
                 .isPresent();
-        return told && (service.section() == Section.HTTP || service.primary().isPresent());
+        return told && (service.section() == ServicesYamlSection.HTTP || service.primary().isPresent());
     }
 
     private boolean isRendered(Service service) {
@@ -75,7 +75,7 @@ record HaproxyRouteFinder(NodeSettings settings, HaproxyFrontends.Reading haprox
     private ProxyRoute rendered(ProbedService visited, String host) {
         boolean edited = settings.templates().stream()
                 .anyMatch(template -> ProxyKind.of(template) == ProxyKind.HAPROXY && !template.isBuiltin());
-        return (visited.service().section() == Section.TCP
+        return (visited.service().section() == ServicesYamlSection.TCP
                         ? connection(visited.service())
                         : request(host, visited.path()))
                 .map(visit -> asking(visited, visit).dependingOn(edited ? haproxy.worker() : 0))

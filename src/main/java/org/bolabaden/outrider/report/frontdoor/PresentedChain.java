@@ -15,7 +15,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.tls.BrowserNameVerifier;
+import org.bolabaden.outrider.support.tls.BrowserStyleHostnameVerifier;
 
 /**
  * What a proxy showed in a TLS handshake for one name. No request follows the handshake, so no application and no
@@ -64,7 +64,7 @@ record PresentedChain(List<X509Certificate> chain) {
         context.init(new KeyManager[0], new TrustManager[] {recorder}, null);
         try (SSLSocket tls = (SSLSocket) context.getSocketFactory().createSocket(plain, host, plain.getPort(), true)) {
             SSLParameters parameters = tls.getSSLParameters();
-            parameters.setServerNames(List.of(BrowserNameVerifier.asked(host)));
+            parameters.setServerNames(List.of(BrowserStyleHostnameVerifier.asked(host)));
             tls.setSSLParameters(parameters);
             tls.startHandshake();
         }

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.HostClaim;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.HostPathRoute;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.verdict.ServiceHosts;
+import org.bolabaden.outrider.report.verdict.ServiceHostNameIndex;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -36,14 +36,14 @@ record ProbedService(Service service, List<Backend> serving, String path, Option
                 .toList();
         List<String> paths = service.site().reach().paths();
         boolean alone = paths.isEmpty()
-                && ServiceHosts.of(service)
+                && ServiceHostNameIndex.of(service)
                         .allMatch(host -> byHost.getOrDefault(host, List.of()).size() < 2);
         String path = serving.stream()
                 .findFirst()
                 .filter(server -> (alone || service.route().isPresent()) && !server.is(Order.SERVE_UNVERIFIED))
                 .flatMap(server -> pageOf(server.backend().check()))
                 .or(() -> service.route().map(DiscoveredRoute::path))
-                .or(() -> paths.stream().findFirst().map(HostClaim::stem))
+                .or(() -> paths.stream().findFirst().map(HostPathRoute::stem))
                 .filter(page -> page.startsWith("/"))
                 .orElse("/");
         return new ProbedService(
@@ -56,7 +56,7 @@ record ProbedService(Service service, List<Backend> serving, String path, Option
     }
 
     private static String scope(DiscoveredRoute own, Map<String, List<Service>> byHost) {
-        return RouterChain.scope(
+        return RouterMiddlewareChain.scope(
                 own.rule(),
                 byHost.getOrDefault(own.host().text(), List.of()).stream()
                         .flatMap(other -> other.route().stream())
@@ -85,7 +85,7 @@ record ProbedService(Service service, List<Backend> serving, String path, Option
                 "",
                 service.backends().stream()
                         .filter(own -> own.local()
-                                && service.section() == Section.HTTP
+                                && service.section() == ServicesYamlSection.HTTP
                                 && !own.tls()
                                 && pageOf(own.check()).isEmpty())
                         .flatMap(own -> frontPage(own).stream())
@@ -93,7 +93,7 @@ record ProbedService(Service service, List<Backend> serving, String path, Option
                 List.of(),
                 serving.stream()
                         .findFirst()
-                        .filter(_ -> service.section() == Section.HTTP)
+                        .filter(_ -> service.section() == ServicesYamlSection.HTTP)
                         .flatMap(this::frontPage));
     }
 
@@ -102,7 +102,7 @@ record ProbedService(Service service, List<Backend> serving, String path, Option
                 ? "/"
                 : service.site().reach().paths().stream()
                         .findFirst()
-                        .map(HostClaim::stem)
+                        .map(HostPathRoute::stem)
                         .filter(stem -> stem.matches("/[!-~]*"))
                         .orElse("/");
         boolean tls =
@@ -140,7 +140,7 @@ record ProbedService(Service service, List<Backend> serving, String path, Option
     Stream<String> hosts() {
         return service.route()
                 .map(route -> Stream.of(route.askedName()))
-                .orElseGet(() -> ServiceHosts.of(service))
+                .orElseGet(() -> ServiceHostNameIndex.of(service))
                 .filter(host -> service.site().changes().formerHosts().noneMatch(host::equalsIgnoreCase));
     }
 

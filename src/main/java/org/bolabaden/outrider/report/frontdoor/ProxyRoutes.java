@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
@@ -15,7 +15,7 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
-import org.bolabaden.outrider.report.verdict.ServiceHosts;
+import org.bolabaden.outrider.report.verdict.ServiceHostNameIndex;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 
 /** Lists the routes of all wanted names through this node's proxies. Pure. */
@@ -33,14 +33,14 @@ final class ProxyRoutes {
             PlanUpdate update, Optional<TraefikRouteFinder> traefik, Optional<HaproxyFrontends.Reading> haproxy) {
         NodeSettings settings = update.running().settings();
         Plan plan = update.plan();
-        Map<String, List<Service>> byHost = ServiceHosts.of(DesiredServicesView.of(plan));
+        Map<String, List<Service>> byHost = ServiceHostNameIndex.of(DesiredServicesView.of(plan));
         boolean forTraefik =
                 settings.templates().stream().anyMatch(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK);
         List<ProxyRoute> all = new ArrayList<>();
         for (ServicePlan planned : plan.services().values()) {
             Service service = planned.service();
             ProbedService visited = ProbedService.of(planned, byHost);
-            boolean byTraefik = service.route().isPresent() || (forTraefik && service.section() == Section.HTTP);
+            boolean byTraefik = service.route().isPresent() || (forTraefik && service.section() == ServicesYamlSection.HTTP);
             List<ProxyRoute> ways = new ArrayList<>();
             if (byTraefik) {
                 traefik.ifPresent(proxy -> proxy.of(visited).forEach(ways::add));

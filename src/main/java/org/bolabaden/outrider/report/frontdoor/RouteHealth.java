@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.health.outliers.SiteErrors;
+import org.bolabaden.outrider.health.outliers.SiteWideErrorRate;
 import org.bolabaden.outrider.report.frontdoor.ProxyRoute.Trait;
 import org.bolabaden.outrider.report.frontdoor.SiteProbeResult.Kind;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The one record of evidence for a route: Outrider's own requests, and what its visitors get. Time is an argument. Not thread-safe.
  *
- * <p>A route is asked for each {@link ProbeReason reason}, and a failed request is repeated until it is answered. {@link RouteProbes} has the
- * requests that are open, and {@link RouteEvaluator} says what the record shows.
+ * <p>A route is asked for each {@link ProbeTrigger reason}, and a failed request is repeated until it is answered. {@link RouteProbeSchedule} has the
+ * requests that are open, and {@link RouteHealthEvaluator} says what the record shows.
  */
 final class RouteHealth {
     // Traefik loads a changed file after up to 2 s. The wait also keeps the request out of a failover.
@@ -26,9 +26,9 @@ final class RouteHealth {
     // The measured errors of a site may be this old.
     private static final Duration OLDEST_ERRORS = Duration.ofSeconds(40);
     private static final Duration PROMPT = Duration.ofMillis(1_500);
-    private final ClientTraffic visitors = new ClientTraffic();
-    private final KnownGoodProbes worked = new KnownGoodProbes();
-    private final RouteProbes requests = new RouteProbes();
+    private final RouteTrafficTracker visitors = new RouteTrafficTracker();
+    private final ProbeSuccessHistory worked = new ProbeSuccessHistory();
+    private final RouteProbeSchedule requests = new RouteProbeSchedule();
     private ProxyRoute way;
     private Instant changed;
     private Instant graceEnd = Instant.MIN;
@@ -37,8 +37,8 @@ final class RouteHealth {
     private Instant recoveredAt = Instant.MIN;
     private boolean reached;
     private boolean pageless;
-    private Optional<SiteErrors> errors = Optional.empty();
-    private RouteEvaluator.@Nullable Exchange good;
+    private Optional<SiteWideErrorRate> errors = Optional.empty();
+    private RouteHealthEvaluator.@Nullable Exchange good;
     private @Nullable ProbeFailureStreak failure;
     private RouteEvidence shown;
 
@@ -46,18 +46,18 @@ final class RouteHealth {
         this.way = way;
         this.changed = now;
         this.shown = way.known();
-        ask(ProbeReason.CHANGE, now, GRACE);
+        ask(ProbeTrigger.CHANGE, now, GRACE);
     }
 
     ProxyRoute way() {
         return way;
     }
 
-    ClientTraffic visitors() {
+    RouteTrafficTracker visitors() {
         return visitors;
     }
 
-    KnownGoodProbes worked() {
+    ProbeSuccessHistory worked() {
         return worked;
     }
 
@@ -89,14 +89,14 @@ final class RouteHealth {
         visitors.forgetFailures();
         if (shown.result() != Result.FAILED || requestsOf(requests.round(), now).isEmpty()) {
             failure = null;
-            requests.continueAs(ProbeReason.CHANGE);
+            requests.continueAs(ProbeTrigger.CHANGE);
         }
-        ask(ProbeReason.CHANGE, shown.result().passes() ? now.plus(SETTLING) : now, GRACE);
+        ask(ProbeTrigger.CHANGE, shown.result().passes() ? now.plus(SETTLING) : now, GRACE);
     }
 
     /** Has the route asked. The last answer counts for the grace after that time. */
-    private void ask(ProbeReason reason, Instant at, Duration grace) {
-        ProbeReason next = Collections.max(List.of(requests.round(), reason));
+    private void ask(ProbeTrigger reason, Instant at, Duration grace) {
+        ProbeTrigger next = Collections.max(List.of(requests.round(), reason));
         if (shown.result().passes() && graceEnd.equals(Instant.MIN)) {
             graceEnd = at.plus(grace);
         }
@@ -106,7 +106,7 @@ final class RouteHealth {
         }
     }
 
-    private List<SiteProbe> requestsOf(ProbeReason reason, Instant now) {
+    private List<SiteProbe> requestsOf(ProbeTrigger reason, Instant now) {
         // The clients of a hand-written HAProxy still come where it used to answer, whatever its file says now.
         Optional<SiteProbe> atProxy =
                 way.is(Trait.HAND_WRITTEN) ? worked.atProxy().or(way::visit) : way.visit();
@@ -116,7 +116,7 @@ final class RouteHealth {
         }
         return failure != null || requests.unauthorized().allows(reason)
                 ? reason.requests(way, atProxy, throughLogin)
-                : ProbeReason.REST.requests(way, atProxy, false).stream()
+                : ProbeTrigger.REST.requests(way, atProxy, false).stream()
                         .filter(visit -> !way.reachesApplication(visit))
                         .toList();
     }
@@ -127,7 +127,7 @@ final class RouteHealth {
                 && !pageless
                 && !requests.areOpen()
                 && !answeredAt().isAfter(time)
-                && !requestsOf(ProbeReason.REST, time).isEmpty();
+                && !requestsOf(ProbeTrigger.REST, time).isEmpty();
     }
 
     /** Repeats the request that has worked. Its last answer counts meanwhile. */
@@ -138,7 +138,7 @@ final class RouteHealth {
     /** Asks at once for an operator, unless an answer has just come. */
     void askNow(Instant now) {
         if (!way.isPort() && !pageless && now.isAfter(answeredAt().plus(PROMPT))) {
-            ask(ProbeReason.EXPLAIN, now, PROMPT);
+            ask(ProbeTrigger.EXPLAIN, now, PROMPT);
         }
     }
 
@@ -152,7 +152,7 @@ final class RouteHealth {
                 && total.served() == 0
                 && visitors.total().served() > 0) {
             // After a reload or "clear counters", the counters no longer show where the last request went.
-            ask(ProbeReason.CHANGE, now.plus(SETTLING), GRACE);
+            ask(ProbeTrigger.CHANGE, now.plus(SETTLING), GRACE);
         }
         ClientRequestCounts grown = visitors.read(total, now);
         if (grown.equals(ClientRequestCounts.NONE) || way.isIdle()) {
@@ -166,37 +166,37 @@ final class RouteHealth {
         }
         if (failure == null) {
             if (grown.failed() * 3 > grown.served()) {
-                doubt(ProbeReason.DOUBT, now);
+                doubt(ProbeTrigger.DOUBT, now);
             }
         } else if (grown.served() > grown.failed()
-                && now.minus(RouteEvaluator.LASTING).isAfter(failure.first())) {
+                && now.minus(RouteHealthEvaluator.LASTING).isAfter(failure.first())) {
             // The counters are seconds old, and may at first still show visitors from before the failure.
             failure = failure.beside(failure.served() + grown.served());
-        } else if (visitors.keepFailing(RouteEvaluator.SOME, now)) {
+        } else if (visitors.keepFailing(RouteHealthEvaluator.SOME, now)) {
             failure = failure.beside(0);
         }
         return true;
     }
 
     /** Takes the errors that were measured for the whole site. They count unless they may all be explained. */
-    void measure(Optional<SiteErrors> measured, Instant now) {
+    void measure(Optional<SiteWideErrorRate> measured, Instant now) {
         errors = measured.filter(
                 _ -> !way.isIdle() && (haveVisitorsFailed(now) || now.isAfter(explainedAt.plus(OLDEST_ERRORS))));
         if (errors.isPresent() && failure == null) {
-            doubt(errors.get().most() ? ProbeReason.SECOND_OPINION : ProbeReason.DOUBT, now);
+            doubt(errors.get().most() ? ProbeTrigger.SECOND_OPINION : ProbeTrigger.DOUBT, now);
         }
     }
 
     /** The first readings after a change still show the time before it. */
     private boolean haveVisitorsFailed(Instant now) {
         return visitors.failedWithin(
-                Collections.min(List.of(OLDEST_ERRORS, Duration.between(changed.plus(RouteEvaluator.LASTING), now))),
+                Collections.min(List.of(OLDEST_ERRORS, Duration.between(changed.plus(RouteHealthEvaluator.LASTING), now))),
                 now);
     }
 
-    private void doubt(ProbeReason reason, Instant now) {
-        if (!pageless || visitors.keepFailing(RouteEvaluator.SOME, now)) {
-            ask(reason, Collections.max(List.of(now, answeredAt().plus(RouteEvaluator.LASTING))), GRACE);
+    private void doubt(ProbeTrigger reason, Instant now) {
+        if (!pageless || visitors.keepFailing(RouteHealthEvaluator.SOME, now)) {
+            ask(reason, Collections.max(List.of(now, answeredAt().plus(RouteHealthEvaluator.LASTING))), GRACE);
         }
     }
 
@@ -246,7 +246,7 @@ final class RouteHealth {
     private void pass(SiteProbe visit, SiteProbeResult answer, Instant now) {
         boolean answered = answer.kind() == Kind.ANSWERED;
         if (!way.isFrontPage(visit)) {
-            good = answered || good == null ? new RouteEvaluator.Exchange(visit, answer) : good;
+            good = answered || good == null ? new RouteHealthEvaluator.Exchange(visit, answer) : good;
             reached = way.reachesApplication(visit) ? answered : reached;
 
             if (answered && !way.is(Trait.HAND_WRITTEN)) {
@@ -265,7 +265,7 @@ final class RouteHealth {
         worked.down(false);
         failure = null;
         pageless = false;
-        requests.continueAs(ProbeReason.REST);
+        requests.continueAs(ProbeTrigger.REST);
         if (shown.result() == Result.FAILED) {
             // The counters still show the outage's errors. The next probe that they bring on must not hide this answer.
             shown = evidence(now);
@@ -282,9 +282,9 @@ final class RouteHealth {
                 && (way.is(Trait.ONLY_IN_DOUBT) || !visit.terms().awake().isEmpty());
         requests.sendAt(failure.real() || !meetsGuard ? now.plus(failure.pause()) : Instant.MAX);
         if (!visit.terms().logins().isEmpty()) {
-            requests.continueAs(ProbeReason.CHANGE);
+            requests.continueAs(ProbeTrigger.CHANGE);
         }
-        if (requests.round() == ProbeReason.EXPLAIN) {
+        if (requests.round() == ProbeTrigger.EXPLAIN) {
             graceEnd = Instant.MIN;
         }
     }
@@ -298,7 +298,7 @@ final class RouteHealth {
     }
 
     RouteEvidence evidence(Instant now) {
-        RouteEvaluator judge = new RouteEvaluator(way, visitors, worked, requests, shown, changed, now);
+        RouteHealthEvaluator judge = new RouteHealthEvaluator(way, visitors, worked, requests, shown, changed, now);
         RouteEvidence asked = ofRequests(judge);
         if (judge.areVisitorsLost(failure, errors, reached)) {
             visitors.giveUp();
@@ -311,7 +311,7 @@ final class RouteHealth {
         return shown;
     }
 
-    private RouteEvidence ofRequests(RouteEvaluator judge) {
+    private RouteEvidence ofRequests(RouteHealthEvaluator judge) {
         if (failure != null && judge.isUnlikeVisitors(failure)) {
             dropRequest(failure);
             return judge.servedVisitors();
@@ -325,7 +325,7 @@ final class RouteHealth {
     /** The visitors are the evidence until they fail or the route changes. */
     private void dropRequest(ProbeFailureStreak failing) {
         failure = null;
-        requests.continueAs(ProbeReason.REST);
+        requests.continueAs(ProbeTrigger.REST);
         if (way.isFrontPage(failing.visit())) {
             requests.sendAt(failing.last());
         } else {

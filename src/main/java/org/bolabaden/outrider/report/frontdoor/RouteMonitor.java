@@ -22,16 +22,16 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.traefik.RouterStatusCounts;
-import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
+import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
-import org.bolabaden.outrider.health.outliers.SiteErrors;
+import org.bolabaden.outrider.health.budget.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.health.outliers.SiteWideErrorRate;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.report.traffic.HealthCheckCounter;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
 import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
-import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
@@ -46,7 +46,7 @@ public final class RouteMonitor {
 
     private final Inputs inputs;
     private final SiteProbeQueue queue;
-    private final RetryRateLimit pace = new RetryRateLimit();
+    private final ProbeRetryRateLimit pace = new ProbeRetryRateLimit();
     private final Queue<SiteProbeQueue.Sent> answers = new ConcurrentLinkedQueue<>();
     private final MemoizedResult<List<ProxyRoute>> made = new MemoizedResult<>();
     private final MemoizedResult<Map<String, ClientRequestCounts>> traefikCounts = new MemoizedResult<>();
@@ -65,7 +65,7 @@ public final class RouteMonitor {
     private boolean atRest;
     private volatile List<RouteEvidence> evidence = List.of();
     private volatile List<RouteEvidence> withoutTraefik = List.of();
-    private volatile List<HostNameFault> failedContainers = List.of();
+    private volatile List<SiteRequestPathFault> failedContainers = List.of();
 
     /**
      * What the watch needs of the other stages.
@@ -77,16 +77,16 @@ public final class RouteMonitor {
      */
     public record Inputs(
             Optional<HaproxyFrontends> haproxy,
-            TraefikMetrics traefik,
+            TraefikMetricsExporter traefik,
             HealthCheckCounter counts,
-            Supplier<Map<ServiceName, SiteErrors>> errors,
+            Supplier<Map<ServiceName, SiteWideErrorRate>> errors,
             Supplier<Set<String>> down,
             Runnable changed,
             Runnable peers) {}
 
     private record Question(String name, CountDownLatch answered) {}
 
-    RouteMonitor(Inputs inputs, EdgeProbeBudget budget, Runnable wake) {
+    RouteMonitor(Inputs inputs, TraefikProbeRateLimiter budget, Runnable wake) {
         this.wake = wake;
         this.inputs = inputs;
         this.queue = new SiteProbeQueue(budget, this::answered, wake);
@@ -96,7 +96,7 @@ public final class RouteMonitor {
     void look(
             PlanUpdate update,
             Optional<TraefikConfig> traefik,
-            Map<ServedName, RouterTable.Fate> fates,
+            Map<ServedHostName, RouterTable.Fate> fates,
             Map<String, Boolean> passed) {
         Instant now = Instant.EPOCH.plusNanos(System.nanoTime());
         Optional<HaproxyFrontends.Reading> haproxy = inputs.haproxy().flatMap(HaproxyFrontends::read);
@@ -158,7 +158,7 @@ public final class RouteMonitor {
     }
 
     private void measure(Instant now) {
-        Map<String, SiteErrors> errors = new HashMap<>();
+        Map<String, SiteWideErrorRate> errors = new HashMap<>();
         inputs.errors().get().forEach((service, measured) -> errors.put(service.value(), measured));
         records.values()
                 .forEach(record -> record.measure(
@@ -305,7 +305,7 @@ public final class RouteMonitor {
     private void publish(Instant now) {
         List<RouteEvidence> all = new ArrayList<>();
         List<RouteEvidence> doubted = new ArrayList<>();
-        List<HostNameFault> failed = new ArrayList<>();
+        List<SiteRequestPathFault> failed = new ArrayList<>();
         for (RouteHealth record : records.values()) {
             RouteEvidence seen = record.evidence(now);
             all.add(seen);
@@ -316,7 +316,7 @@ public final class RouteMonitor {
             if (seen.result() == Result.FAILED
                     && seen.step() == RequestPathStep.CONTAINER
                     && record.way().is(ProxyRoute.Trait.OWN_CONTAINER)) {
-                failed.add(new HostNameFault(
+                failed.add(new SiteRequestPathFault(
                         seen.host(),
                         Optional.of(seen.name()),
                         new RequestPathStepFault(
@@ -349,7 +349,7 @@ public final class RouteMonitor {
         return traefikAnswers ? evidence : withoutTraefik;
     }
 
-    List<HostNameFault> failedContainers() {
+    List<SiteRequestPathFault> failedContainers() {
         return failedContainers;
     }
 }

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
  * The routers that a running Traefik has, Outrider's own included, and which of them gets a visitor's request. Pure.
@@ -26,7 +26,7 @@ final class RouterTable {
     private final List<Entry> wide = new ArrayList<>();
     private final TraefikConfig traefik;
 
-    private record Entry(Router router, Rule rule, List<ClaimedHost> patterns) {
+    private record Entry(Router router, Rule rule, List<HostNameOrWildcard> patterns) {
 
         Entry(Router router, Rule rule) {
             this(router, rule, router.isOwn() ? List.of() : HostPatterns.in(rule));
@@ -91,7 +91,7 @@ final class RouterTable {
         }
     }
 
-    Fate fate(ServedName name) {
+    Fate fate(ServedHostName name) {
         List<Entry> named = Stream.concat(
                         byHost.getOrDefault(name.host(), List.of()).stream(),
                         wide.stream().filter(entry -> hasByPattern(entry, name)))
@@ -124,12 +124,12 @@ final class RouterTable {
     }
 
     /** Returns true for a router that serves a discovered route by a pattern: the label's, or Outrider's in its place. */
-    private static boolean hasByPattern(Entry entry, ServedName name) {
+    private static boolean hasByPattern(Entry entry, ServedHostName name) {
         return name.route()
                 .filter(route -> entry.router.isOwn()
                         ? route.host().isPattern()
                                 && entry.router.service().matches(Pattern.quote(name.service()) + "[:@].*")
-                        : entry.patterns.contains(ClaimedHost.below(route.host().domain()))
+                        : entry.patterns.contains(HostNameOrWildcard.below(route.host().domain()))
                                 && HostPatterns.restricted(entry.rule, route.host())
                                         .map(Rule::text)
                                         .equals(Optional.of(route.rule())))
@@ -140,7 +140,7 @@ final class RouterTable {
      * Returns the routers' entry points, with or without TLS, at which to check the host name. Entry points for
      * visitors are preferred, and among them HTTPS.
      */
-    private static List<Entrance> entrances(List<Router> routers, ServedName name) {
+    private static List<Entrance> entrances(List<Router> routers, ServedHostName name) {
         List<Entrance> all = routers.stream()
                 .flatMap(router -> router.entryPoints().stream()
                         .map(entryPoint ->
@@ -155,7 +155,7 @@ final class RouterTable {
         return all.stream().anyMatch(better) ? all.stream().filter(better).toList() : all;
     }
 
-    private Fate fateAt(Entrance entrance, List<Router> routers, ServedName name) {
+    private Fate fateAt(Entrance entrance, List<Router> routers, ServedHostName name) {
         Router best = routers.stream()
                 .filter(entrance::has)
                 .max(Comparator.comparingInt(Router::priority))
@@ -184,7 +184,7 @@ final class RouterTable {
      * Looks for a user's router that matches the host by a pattern and leads to Outrider's service. Outrider writes no
      * router of its own for such a host.
      */
-    private Fate byPattern(ServedName name) {
+    private Fate byPattern(ServedHostName name) {
         List<Router> routers = wideOnes(name)
                 .filter(router -> leadsTo(router, List.of(), name))
                 .toList();
@@ -194,7 +194,7 @@ final class RouterTable {
                 .orElse(new Fate.Unknown());
     }
 
-    private Stream<Router> wideOnes(ServedName name) {
+    private Stream<Router> wideOnes(ServedHostName name) {
         return wide.stream()
                 .filter(entry -> switch (entry.rule.answer(name.host(), name.path())) {
                     case YES -> true;
@@ -210,7 +210,7 @@ final class RouterTable {
         return router.middlewares().stream().anyMatch(name -> name.startsWith(":hop1:"));
     }
 
-    private static boolean leadsTo(Router router, List<Router> own, ServedName name) {
+    private static boolean leadsTo(Router router, List<Router> own, ServedHostName name) {
         return router.service().equals(name.service() + "@file")
                 || own.stream().anyMatch(other -> other.service().equals(router.service()));
     }

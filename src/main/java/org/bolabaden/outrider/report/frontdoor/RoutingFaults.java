@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 record RoutingFaults(Path file, Predicate<String> written, List<String> unreadable, boolean slow) {
     private static final int LONGEST_ERROR = 200;
 
-    Optional<RequestPathStepFault> of(ServedName name, Fate fate) {
+    Optional<RequestPathStepFault> of(ServedHostName name, Fate fate) {
         return switch (fate) {
             case Fate.Routed _ -> Optional.empty();
             case Fate.Taken taken -> Optional.of(taken(taken.by()));

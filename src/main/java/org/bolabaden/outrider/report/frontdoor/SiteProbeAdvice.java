@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.report.frontdoor;
 
-import org.bolabaden.outrider.health.outliers.SiteErrors;
+import org.bolabaden.outrider.health.outliers.SiteWideErrorRate;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 
@@ -32,7 +32,7 @@ final class SiteProbeAdvice {
                 .met();
     }
 
-    static RouteEvidence ofErrors(ProxyRoute way, SiteErrors errors) {
+    static RouteEvidence ofErrors(ProxyRoute way, SiteWideErrorRate errors) {
         return way.known()
                 .with(
                         RouteEvidence.Result.ERRORS,

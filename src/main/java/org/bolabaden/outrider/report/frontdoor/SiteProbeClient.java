@@ -24,10 +24,10 @@ import org.bolabaden.outrider.support.http.HttpExchange;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Version;
 import org.bolabaden.outrider.support.time.Deadline;
-import org.bolabaden.outrider.support.tls.BrowserNameVerifier;
+import org.bolabaden.outrider.support.tls.BrowserStyleHostnameVerifier;
 import org.bolabaden.outrider.support.tls.TrustAllManager;
 
-/** Sends a {@link SiteProbe}. It takes any certificate, since it sends no secret and {@link CertificateWatch} judges them. */
+/** Sends a {@link SiteProbe}. It takes any certificate, since it sends no secret and {@link ProxyCertificateMonitor} judges them. */
 final class SiteProbeClient {
 
     private static final int CONNECT_MILLIS = 2_000;
@@ -150,7 +150,7 @@ final class SiteProbeClient {
         plain.setTcpNoDelay(true);
         SSLSocket tls = (SSLSocket) TrustAllManager.sockets().createSocket(plain, host, plain.getPort(), true);
         SSLParameters parameters = tls.getSSLParameters();
-        parameters.setServerNames(List.of(BrowserNameVerifier.asked(host)));
+        parameters.setServerNames(List.of(BrowserStyleHostnameVerifier.asked(host)));
         tls.setSSLParameters(parameters);
         tls.startHandshake();
         return tls;

@@ -5,7 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
+import org.bolabaden.outrider.health.budget.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ final class SiteProbeQueue {
     // Thousands of new names thus cost the proxy some dozen handshakes a second.
     private static final Duration APART = Duration.ofMillis(50);
 
-    private final EdgeProbeBudget budget;
+    private final TraefikProbeRateLimiter budget;
     private final Consumer<Sent> answered;
     private final Runnable drained;
     private final Duration patienceWhileBehind;
@@ -37,11 +37,11 @@ final class SiteProbeQueue {
     record Sent(ProxyRoute way, SiteProbe visit, SiteProbeResult answer, Duration took) {}
 
     /** Creates the queue, which calls both listeners on its own threads. */
-    SiteProbeQueue(EdgeProbeBudget budget, Consumer<Sent> answered, Runnable drained) {
+    SiteProbeQueue(TraefikProbeRateLimiter budget, Consumer<Sent> answered, Runnable drained) {
         this(budget, answered, drained, HELD_UP_WHILE_BEHIND);
     }
 
-    SiteProbeQueue(EdgeProbeBudget budget, Consumer<Sent> answered, Runnable drained, Duration patienceWhileBehind) {
+    SiteProbeQueue(TraefikProbeRateLimiter budget, Consumer<Sent> answered, Runnable drained, Duration patienceWhileBehind) {
         this.budget = budget;
         this.answered = answered;
         this.drained = drained;
@@ -96,7 +96,7 @@ final class SiteProbeQueue {
         while (next != null) {
             Duration turn = next.way().proxy().equals(VerdictInput.TRAEFIK)
                             && !next.visit().isDirect()
-                    ? budget.spend(EdgeProbeBudget.Cost.HANDSHAKE)
+                    ? budget.spend(TraefikProbeRateLimiter.Cost.HANDSHAKE)
                     : Duration.ZERO;
             advanced(turn);
             LockSupport.parkNanos(Math.max(turn.toNanos(), APART.toNanos()));

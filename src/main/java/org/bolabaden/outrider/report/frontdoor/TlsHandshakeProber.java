@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
+import org.bolabaden.outrider.health.budget.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Backoff;
 
@@ -37,7 +37,7 @@ final class TlsHandshakeProber {
     private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
     private final Function<Target, Optional<PresentedChain>> proxy;
-    private final EdgeProbeBudget budget;
+    private final TraefikProbeRateLimiter budget;
     private final LongSupplier nanoTime;
     private final Map<Target, Result> results = new HashMap<>();
     private final Set<Target> urgent = new LinkedHashSet<>();
@@ -99,7 +99,7 @@ final class TlsHandshakeProber {
      * @param proxy makes one handshake, and returns empty if the proxy is silent
      */
     TlsHandshakeProber(
-            Function<Target, Optional<PresentedChain>> proxy, EdgeProbeBudget budget, LongSupplier nanoTime) {
+            Function<Target, Optional<PresentedChain>> proxy, TraefikProbeRateLimiter budget, LongSupplier nanoTime) {
         this.budget = budget;
         this.proxy = proxy;
         this.nanoTime = nanoTime;
@@ -188,7 +188,7 @@ final class TlsHandshakeProber {
             Target next = (urgent.isEmpty() ? waiting : urgent).iterator().next();
             ask(next).ifPresent(chain -> changed.put(next, chain));
             nextTurn = nanoTime.getAsLong()
-                    + budget.spend(EdgeProbeBudget.Cost.HANDSHAKE).toNanos();
+                    + budget.spend(TraefikProbeRateLimiter.Cost.HANDSHAKE).toNanos();
         }
         return changed;
     }

@@ -11,14 +11,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.CheckLabels;
+import org.bolabaden.outrider.config.registry.HealthCheckLabels;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.names.RequestedName;
+import org.bolabaden.outrider.fleet.routing.names.RequestedHostPort;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
-import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
@@ -42,7 +42,7 @@ final class TraefikRouteFinder {
 
     private final Configuration running;
     private final TraefikConfig traefik;
-    private final ChainResolver chains;
+    private final RequestChainResolver chains;
     private final List<Long> templates;
     private final Map<String, Boolean> passedOn;
     private final Map<List<String>, Fate> fates = new HashMap<>();
@@ -58,13 +58,13 @@ final class TraefikRouteFinder {
     TraefikRouteFinder(
             Configuration running,
             TraefikConfig traefik,
-            Map<ServedName, Fate> read,
+            Map<ServedHostName, Fate> read,
             Map<String, Boolean> passedOn,
             List<Long> templates) {
         this.passedOn = passedOn;
         this.running = running;
         this.traefik = traefik;
-        this.chains = new ChainResolver(traefik);
+        this.chains = new RequestChainResolver(traefik);
         this.templates = templates;
         read.forEach((name, fate) -> fates.put(List.of(name.service(), name.host()), fate));
         this.byShortName = Stream.concat(
@@ -144,7 +144,7 @@ final class TraefikRouteFinder {
             return through(way, own.get(), visited).with(Trait.OWN_CONTAINER, true);
         }
         List<Middleware> middlewares =
-                ChainResolver.flatten(Protocol.HTTP, traefik.http().middlewares(), routed.middlewares());
+                RequestChainResolver.flatten(Protocol.HTTP, traefik.http().middlewares(), routed.middlewares());
         // Only the container's node knows whether a guard starts the container, and that node reports its own request.
         boolean guarded = visited.service()
                 .route()
@@ -155,7 +155,7 @@ final class TraefikRouteFinder {
                         router -> through(way, router, visited).application().containers())
                 .orElse(way.application().containers());
         return way.endingAt(way.application().with(aside))
-                .dependingOn(RouterChain.settingsOf(middlewares), templates)
+                .dependingOn(RouterMiddlewareChain.settingsOf(middlewares), templates)
                 .with(Trait.ONLY_IN_DOUBT, guarded)
                 .countedAs(ClientRequestCounts.ofService(visited.name()))
                 .passing(RouteDescription.of(middlewares, visited.addresses()));
@@ -176,7 +176,7 @@ final class TraefikRouteFinder {
         Optional<String> page = visited.hasWrittenPage()
                 ? Optional.of(visited.path())
                 : page(router, way.known().host());
-        return RouterChain.of(router, traefik, chains)
+        return RouterMiddlewareChain.of(router, traefik, chains)
                 .addTo(way, page, visited.scope(), visited.hasWrittenPage())
                 .with(Trait.NAMED_PAGE, visited.hasWrittenPage() || hasNamedPage(router));
     }
@@ -187,7 +187,7 @@ final class TraefikRouteFinder {
 
     /** Returns the page that the container's label names, or else one that the router takes among others. */
     private Optional<String> page(Router router, String host) {
-        CheckLabels labels = running.registry().discovery().checks();
+        HealthCheckLabels labels = running.registry().discovery().checks();
         return labels.path(router.shortName())
                 .or(() -> router.rule()
                         .filter(_ -> !labels.isOff(router.shortName()))
@@ -199,11 +199,11 @@ final class TraefikRouteFinder {
     Stream<ProxyRoute> ofOtherNames(PlannedRouting routing, Set<String> served) {
         Optional<NodeName> self =
                 Optional.of(running.registry().nameOf(running.settings().node()));
-        Map<String, List<RequestedName>> own = routing.names().rows().stream()
+        Map<String, List<RequestedHostPort>> own = routing.names().rows().stream()
                 .filter(row -> row.node().equals(self) && !row.host().isEmpty())
-                .filter(row -> row.source() == RequestedName.Source.HTTP_ROUTER
-                        || row.source() == RequestedName.Source.TCP_ROUTER)
-                .collect(Collectors.groupingBy(RequestedName::host, TreeMap::new, Collectors.toList()));
+                .filter(row -> row.source() == RequestedHostPort.Source.HTTP_ROUTER
+                        || row.source() == RequestedHostPort.Source.TCP_ROUTER)
+                .collect(Collectors.groupingBy(RequestedHostPort::host, TreeMap::new, Collectors.toList()));
         return Stream.concat(
                 routing.passed().stream()
                         .flatMap(name -> passed(
@@ -213,13 +213,13 @@ final class TraefikRouteFinder {
                         .flatMap(host -> atHome(host.getKey(), host.getValue())));
     }
 
-    private Stream<Router> routers(RequestedName row) {
-        Protocol protocol = row.source() == RequestedName.Source.TCP_ROUTER ? Protocol.TCP : Protocol.HTTP;
+    private Stream<Router> routers(RequestedHostPort row) {
+        Protocol protocol = row.source() == RequestedHostPort.Source.TCP_ROUTER ? Protocol.TCP : Protocol.HTTP;
         return byShortName.getOrDefault(row.asker(), List.of()).stream()
                 .filter(router -> router.protocol() == protocol);
     }
 
-    private Stream<ProxyRoute> passed(PassthroughService passed, List<RequestedName> rows) {
+    private Stream<ProxyRoute> passed(PassthroughService passed, List<RequestedHostPort> rows) {
         String name = passed.service().name().value();
         String host = passed.copies().name().host();
         if (passed.isPassedOn()) {
@@ -232,7 +232,7 @@ final class TraefikRouteFinder {
         }
         boolean here = passed.byBackend().entrySet().stream()
                 .anyMatch(copy -> copy.getKey().local() && copy.getValue().serves());
-        List<RequestedName> served = rows.stream()
+        List<RequestedHostPort> served = rows.stream()
                 .filter(row -> here && row.port() == passed.copies().name().port())
                 .toList();
         return ofRouters(name, host, served)
@@ -241,14 +241,14 @@ final class TraefikRouteFinder {
     }
 
     /** Returns one route for each rule of the host's routers on this node. The rows are sorted by port, so HTTPS comes before HTTP. */
-    private Stream<ProxyRoute> ofRouters(String name, String host, List<RequestedName> rows) {
+    private Stream<ProxyRoute> ofRouters(String name, String host, List<RequestedHostPort> rows) {
         List<String> rules = rows.stream()
                 .flatMap(this::routers)
                 .flatMap(router -> router.rule().stream())
                 .map(Rule::text)
                 .toList();
         Map<String, ProxyRoute> byRule = new LinkedHashMap<>();
-        for (RequestedName row : rows.reversed()) {
+        for (RequestedHostPort row : rows.reversed()) {
             routers(row)
                     .filter(Router::enabled)
                     .forEach(router -> direct(name, host, router)
@@ -287,7 +287,7 @@ final class TraefikRouteFinder {
         }
     }
 
-    private Stream<ProxyRoute> atHome(String host, List<RequestedName> rows) {
+    private Stream<ProxyRoute> atHome(String host, List<RequestedHostPort> rows) {
         List<Router> all = rows.stream().flatMap(this::routers).toList();
         if (!all.isEmpty() && all.stream().noneMatch(Router::enabled)) {
             return Stream.of(withoutRouter(
@@ -300,7 +300,7 @@ final class TraefikRouteFinder {
     }
 
     /** Only the entry points for visitors have a known address. At others, and behind client certificates, the container is asked. */
-    private Optional<ProxyRoute> ofRouter(String name, RequestedName row, Router router, List<String> rules) {
+    private Optional<ProxyRoute> ofRouter(String name, RequestedHostPort row, Router router, List<String> rules) {
         String host = row.host();
         if (router.protocol() != Protocol.HTTP
                 || !HostName.isValid(host)
@@ -314,14 +314,14 @@ final class TraefikRouteFinder {
                 && !router.hasOwnTlsOptions()
                 && (tls || router.entryPoints().size() == 1);
         Optional<String> page = page(router, host);
-        Optional<String> scope = page.map(path -> RouterChain.scope(rule.text(), rules.stream(), host, path));
+        Optional<String> scope = page.map(path -> RouterMiddlewareChain.scope(rule.text(), rules.stream(), host, path));
         ProxyRoute way = page.filter(path -> reachable && takes(rule, host, path))
                 .flatMap(path ->
                         request(new RouterTable.Entrance(router.entryPoints().getFirst(), tls), host, path))
                 .map(visit ->
                         ProxyRoute.pending(VerdictInput.TRAEFIK, name, host).asking(visit.following(scope)))
                 .orElseGet(() -> ProxyRoute.spared(VerdictInput.TRAEFIK, name, host));
-        return Optional.of(RouterChain.of(router, traefik, chains)
+        return Optional.of(RouterMiddlewareChain.of(router, traefik, chains)
                 .addTo(way, page, scope, false)
                 .with(Trait.NAMED_PAGE, hasNamedPage(router)));
     }

@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.fleet.traefik.LiveRouterQuery;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
-import org.bolabaden.outrider.fleet.traefik.model.HostHidingRuleRewriter;
+import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
+import org.bolabaden.outrider.health.budget.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.report.frontdoor.RouterTable.Fate;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.files.FileContent;
@@ -37,13 +37,13 @@ final class TraefikRoutingMonitor {
     private static final Duration BETWEEN_OLD_FAULTS = Duration.ofSeconds(3);
 
     private final LiveRouterQuery source;
-    private final EdgeProbeBudget budget;
-    private List<ServedName> names = List.of();
+    private final TraefikProbeRateLimiter budget;
+    private List<ServedHostName> names = List.of();
     private @Nullable TraefikConfig traefik;
-    private Map<ServedName, Fate> fates = Map.of();
+    private Map<ServedHostName, Fate> fates = Map.of();
     private volatile Set<String> routed = Set.of();
-    private Map<ServedName, Deadline> faultFrom = Map.of();
-    private Map<ServedName, RequestPathStepFault> faults = Map.of();
+    private Map<ServedHostName, Deadline> faultFrom = Map.of();
+    private Map<ServedHostName, RequestPathStepFault> faults = Map.of();
     private Set<String> toPass = Set.of();
     private Map<String, Boolean> passed = Map.of();
     private long readings;
@@ -53,7 +53,7 @@ final class TraefikRoutingMonitor {
     private Deadline fileLoaded = Deadline.now();
     private boolean readSinceFileLoaded;
 
-    TraefikRoutingMonitor(LiveRouterQuery source, EdgeProbeBudget budget) {
+    TraefikRoutingMonitor(LiveRouterQuery source, TraefikProbeRateLimiter budget) {
         this.budget = budget;
         this.source = source;
     }
@@ -67,8 +67,8 @@ final class TraefikRoutingMonitor {
      * @param file the file that Outrider writes for Traefik
      */
     @SuppressWarnings("ReferenceEquality")
-    Map<ServedName, RequestPathStepFault> look(
-            List<ServedName> wanted, Set<String> passedOn, TraefikConfig now, Path file) throws InterruptedException {
+    Map<ServedHostName, RequestPathStepFault> look(
+            List<ServedHostName> wanted, Set<String> passedOn, TraefikConfig now, Path file) throws InterruptedException {
         long modified = file.toFile().lastModified();
         if (modified != fileModified) {
             fileModified = modified;
@@ -85,17 +85,17 @@ final class TraefikRoutingMonitor {
         return faults;
     }
 
-    private void read(List<ServedName> wanted, TraefikConfig now, Path file) throws InterruptedException {
+    private void read(List<ServedHostName> wanted, TraefikConfig now, Path file) throws InterruptedException {
         boolean needless = wanted.isEmpty() && toPass.isEmpty();
         Optional<LiveRouterQuery.Reading> reading = needless ? Optional.empty() : source.read();
         readings++;
         readSinceFileLoaded = fileLoaded.hasPassed();
         Duration share = reading.map(one -> one.took().multipliedBy(SHARE)).orElse(Duration.ZERO);
         earliestReading = Deadline.after(
-                Collections.max(List.of(SHORTEST_PAUSE, share, budget.spend(EdgeProbeBudget.Cost.LIGHT))));
+                Collections.max(List.of(SHORTEST_PAUSE, share, budget.spend(TraefikProbeRateLimiter.Cost.LIGHT))));
         names = wanted;
         traefik = reading.isPresent() || needless ? now : null;
-        Map<ServedName, Fate> found = new LinkedHashMap<>();
+        Map<ServedHostName, Fate> found = new LinkedHashMap<>();
         reading.map(one -> new RouterTable(one.routers(), now))
                 .ifPresent(table -> wanted.forEach(name -> found.put(name, table.fate(name))));
         fates = found;
@@ -112,20 +112,20 @@ final class TraefikRoutingMonitor {
     }
 
     private void judge(TraefikConfig now, Path file) {
-        Map<ServedName, Deadline> wrong = new LinkedHashMap<>();
+        Map<ServedHostName, Deadline> wrong = new LinkedHashMap<>();
         fates.forEach((name, fate) -> {
             if (!(fate instanceof Fate.Routed)) {
                 wrong.put(name, faultFrom.getOrDefault(name, Deadline.after(LASTING)));
             }
         });
         faultFrom = wrong;
-        String text = wrong.isEmpty() ? "" : HostHidingRuleRewriter.withoutExceptions(text(file));
+        String text = wrong.isEmpty() ? "" : HostToRegexpRewriter.withoutExceptions(text(file));
         RoutingFaults routingFaults = new RoutingFaults(
                 file,
-                host -> HostHidingRuleRewriter.hasRuleFor(host, text),
+                host -> HostToRegexpRewriter.hasRuleFor(host, text),
                 now.unreadableFiles(),
                 budget.answersLate());
-        Map<ServedName, RequestPathStepFault> lasting = new LinkedHashMap<>();
+        Map<ServedHostName, RequestPathStepFault> lasting = new LinkedHashMap<>();
         wrong.forEach((name, from) -> {
             if (from.hasPassed()) {
                 routingFaults
@@ -160,7 +160,7 @@ final class TraefikRoutingMonitor {
     }
 
     /** Returns the entry point at which Traefik serves the host name over HTTPS; empty if it does not. */
-    Optional<String> secureEntryPoint(ServedName name) {
+    Optional<String> secureEntryPoint(ServedHostName name) {
         return fates.get(name) instanceof Fate.Routed routed
                         && routed.entrance().tls()
                 ? Optional.of(routed.entrance().entryPoint())
@@ -168,7 +168,7 @@ final class TraefikRoutingMonitor {
     }
 
     /** Returns what Traefik did with each name at the last reading. */
-    Map<ServedName, Fate> fates() {
+    Map<ServedHostName, Fate> fates() {
         return fates;
     }
 

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
-import org.bolabaden.outrider.support.observe.RuleRedactor;
+import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 import org.jspecify.annotations.Nullable;
 
 /** The recent events, of this process and of those before it. */
@@ -49,7 +49,7 @@ final class EventHistory {
     /** An earlier release may have stored the values of a rule. */
     private static String shown(JsonNode line) {
         if (line instanceof ObjectNode event && event.path("reason").isTextual()) {
-            event.put("reason", RuleRedactor.of(event.path("reason").asText()));
+            event.put("reason", TraefikRuleRedactor.of(event.path("reason").asText()));
         }
         return line.toString();
     }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.json.SkippableRecord;
+import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
@@ -29,7 +29,7 @@ public record Incident(
         Optional<Instant> ended,
         Optional<String> node,
         List<String> services)
-        implements SkippableRecord {
+        implements SkipIfInvalidRecord {
     private static final int LONGEST_TEXT = 500;
     private static final int MAX_SERVICES = 200;
 

@@ -23,18 +23,18 @@ final class AlarmDebouncer {
 
     private final Map<FaultKey, Alarm> inherited = new LinkedHashMap<>();
     private Instant settled = Instant.MIN;
-    private final Map<FaultKey, WaitingAlarm> seen = new LinkedHashMap<>();
+    private final Map<FaultKey, DebouncedAlarm> seen = new LinkedHashMap<>();
     private final Map<FaultKey, Instant> endedAt = new HashMap<>();
 
     /** Records the alarms that are wanted, and returns those whose cause has lasted long enough. */
-    List<WaitingAlarm> lasting(Alarms alarms, Predicate<Alarm> wanted, AlertDelay delay, Instant now) {
+    List<DebouncedAlarm> lasting(ActiveAlarms alarms, Predicate<Alarm> wanted, AlertDelay delay, Instant now) {
         seen.values().removeIf(one -> one.isOver(delay, now));
         seen.replaceAll((_, one) -> one.away(now));
         alarms.raised().values().stream()
                 .filter(wanted)
                 .forEach(alarm -> seen.put(
                         alarm.key(),
-                        seen.getOrDefault(alarm.key(), WaitingAlarm.begin(alarm, delay, now))
+                        seen.getOrDefault(alarm.key(), DebouncedAlarm.begin(alarm, delay, now))
                                 .present(alarm, alarms.isCrash(alarm), now)));
         seen.values().removeIf(one -> one.isOver(delay, now));
         // What falls a moment later by the same cause belongs into the same message.
@@ -45,7 +45,7 @@ final class AlarmDebouncer {
         return present().filter(one -> causes.contains(one.alarm().root())).toList();
     }
 
-    private Stream<WaitingAlarm> present() {
+    private Stream<DebouncedAlarm> present() {
         return seen.values().stream().filter(one -> one.awaySince().isEmpty());
     }
 
@@ -66,7 +66,7 @@ final class AlarmDebouncer {
 
     /** Takes the causes that the previous process left open. */
     void inherit(List<Cause> open, Instant now) {
-        inherited.putAll(new Alarms(new Verdict(Condition.UNKNOWN, "", open, Map.of(), Map.of()), _ -> false).raised());
+        inherited.putAll(new ActiveAlarms(new Verdict(Condition.UNKNOWN, "", open, Map.of(), Map.of()), _ -> false).raised());
         settled = now.plus(SETTLING);
     }
 
@@ -83,7 +83,7 @@ final class AlarmDebouncer {
     }
 
     /** Returns when an alarm's wait ends next. */
-    Optional<Instant> nextReady(Alarms alarms, AlertDelay delay, Instant now) {
+    Optional<Instant> nextReady(ActiveAlarms alarms, AlertDelay delay, Instant now) {
         return Stream.of(
                         present().map(one -> one.ready(alarms, delay)),
                         endedAt.values().stream().map(at -> at.plus(delay.untilRecovery())),

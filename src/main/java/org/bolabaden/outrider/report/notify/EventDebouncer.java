@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.report.verdict.UpdateGrace;
+import org.bolabaden.outrider.report.verdict.RedeployAlertGrace;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
  * Keeps from a receiver the events that open a problem, until that has outlasted the {@link AlertDelay}. One that ends sooner leaves no
- * trace. Without a delay only the events of containers wait: for the {@link UpdateGrace}, or else as long as an alarm does. Not thread-safe.
+ * trace. Without a delay only the events of containers wait: for the {@link RedeployAlertGrace}, or else as long as an alarm does. Not thread-safe.
  */
 final class EventDebouncer {
     private static final Set<String> OF_AN_UPDATE = Set.of(
@@ -26,7 +26,7 @@ final class EventDebouncer {
             "route_contested");
 
     private final Map<FaultKey, FaultNotificationState> waiting = new LinkedHashMap<>();
-    private UpdateGrace grace = UpdateGrace.NONE;
+    private RedeployAlertGrace grace = RedeployAlertGrace.NONE;
 
     /** Returns true if the event, which opens a problem, has to wait. */
     boolean holds(Event event, ReceiverRules rules, Instant at) {
@@ -45,10 +45,10 @@ final class EventDebouncer {
     void endBy(Event event) {
         if (endsACopy(event)) {
             drop(key -> key.service().equals(event.service()) && key.backend().equals(event.backend()));
-        } else if (FaultKey.role(event) == EventAlertEffect.FORGETS) {
+        } else if (FaultKey.role(event) == AlertTransition.FORGETS) {
             drop(key -> key.service().equals(event.service()));
-        } else if (FaultKey.role(event) == EventAlertEffect.CLOSES
-                || FaultKey.role(event) == EventAlertEffect.CLOSES_WITH_NEWS) {
+        } else if (FaultKey.role(event) == AlertTransition.CLOSES
+                || FaultKey.role(event) == AlertTransition.CLOSES_WITH_NEWS) {
             waiting.remove(FaultKey.of(event));
         }
     }
@@ -62,7 +62,7 @@ final class EventDebouncer {
     }
 
     /** Takes the present verdict's grace, and returns the problems that have lasted long enough. */
-    List<FaultNotificationState> lasting(UpdateGrace present, AlertDelay delay, Instant now) {
+    List<FaultNotificationState> lasting(RedeployAlertGrace present, AlertDelay delay, Instant now) {
         grace = present;
         List<FaultNotificationState> due = waiting.values().stream()
                 .filter(notice ->
@@ -76,7 +76,7 @@ final class EventDebouncer {
         if (delay.isSet()) {
             return notice.since().plus(delay.untilAlert());
         }
-        return notice.since().plus(isUpdating(notice.event()) ? UpdateGrace.LONGEST : Alarm.PATIENCE);
+        return notice.since().plus(isUpdating(notice.event()) ? RedeployAlertGrace.LONGEST : Alarm.PATIENCE);
     }
 
     private boolean isUpdating(Event event) {

@@ -25,8 +25,8 @@ record FaultKey(String kind, Optional<String> service, Optional<String> backend)
         return new FaultKey(AlarmType.NODE_DOWN.word(), Optional.empty(), Optional.of(node));
     }
 
-    static EventAlertEffect role(Event event) {
-        return NotifiableFaultKind.of(event).map(family -> family.role(event)).orElse(EventAlertEffect.NEWS);
+    static AlertTransition role(Event event) {
+        return NotifiableFaultKind.of(event).map(family -> family.role(event)).orElse(AlertTransition.NEWS);
     }
 
     /**

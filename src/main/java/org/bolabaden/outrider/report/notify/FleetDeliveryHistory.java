@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.peers.ReceiverReport;
-import org.bolabaden.outrider.fleet.peers.ReceiverReport.Delivered;
-import org.bolabaden.outrider.fleet.peers.ReceiverReport.Phase;
-import org.bolabaden.outrider.report.verdict.UpdateGrace;
+import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
+import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport.Delivered;
+import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport.Phase;
+import org.bolabaden.outrider.report.verdict.RedeployAlertGrace;
 import org.bolabaden.outrider.support.observe.AlarmType;
 import org.bolabaden.outrider.support.observe.Event;
 
@@ -37,7 +37,7 @@ final class FleetDeliveryHistory {
     // The nodes see one event within this time. Later it is another one.
     private static final Duration SAME_EVENT = Duration.ofSeconds(30);
     // The containers of a host that is back need a while to start.
-    private static final Duration FOR_THE_REST = UpdateGrace.LONGEST;
+    private static final Duration FOR_THE_REST = RedeployAlertGrace.LONGEST;
 
     private final AlertDedupKeys names;
     private final Map<FaultKey, Delivered> known = new LinkedHashMap<>();
@@ -49,7 +49,7 @@ final class FleetDeliveryHistory {
     }
 
     /** Takes the present reports of the peers that answer. */
-    void hear(Collection<ReceiverReport> peers, Instant now) {
+    void hear(Collection<AlertDeliveryReport> peers, Instant now) {
         clearedUntil.values().removeIf(until -> until.isBefore(now) || until.isAfter(now.plus(CLEARED_KEPT)));
         heard = peers.stream()
                 .flatMap(peer -> peer.delivered().stream())
@@ -177,7 +177,7 @@ final class FleetDeliveryHistory {
             }
         });
         return Stream.concat(all.stream(), clearedUntil.keySet().stream())
-                .limit(ReceiverReport.MAX_PROBLEMS)
+                .limit(AlertDeliveryReport.MAX_PROBLEMS)
                 .toList();
     }
 

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.support.observe.Event;
  * docs/reference/events.md shows it. An event that is in no row has no end, and is sent as a one-off event.
  *
  * <p>Receivers select these events by name, and webhooks and Alertmanager get them as details. What is down is decided by the verdict
- * alone ({@link Alarms}), so a new cause needs no row here.
+ * alone ({@link ActiveAlarms}), so a new cause needs no row here.
  *
  * @param name the kind's unique name
  * @param scope what tells two faults of the kind apart
@@ -129,15 +129,15 @@ record NotifiableFaultKind(String name, Scope scope, List<String> opens, List<St
     }
 
     /** Returns whether an event of this kind opens or closes its fault. */
-    EventAlertEffect role(Event event) {
+    AlertTransition role(Event event) {
         boolean releasedDown = event.name().equals(RELEASED) && !event.to().equals(Optional.of("up"));
         if (releasedDown || opens.contains(event.name())) {
-            return EventAlertEffect.OPENS;
+            return AlertTransition.OPENS;
         }
         if (FORGETTING.contains(event.name())) {
-            return EventAlertEffect.FORGETS;
+            return AlertTransition.FORGETS;
         }
-        return equals(PRIMARY) || equals(REGISTRY) ? EventAlertEffect.CLOSES_WITH_NEWS : EventAlertEffect.CLOSES;
+        return equals(PRIMARY) || equals(REGISTRY) ? AlertTransition.CLOSES_WITH_NEWS : AlertTransition.CLOSES;
     }
 
     /** Returns the key of the fault that an event of this kind concerns. */

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.peers.ReceiverReport;
+import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.AlarmType;
 import org.bolabaden.outrider.support.observe.Event;
@@ -97,9 +97,9 @@ public final class NotificationTracker {
      *
      * @return when to do so again even if the verdict has not changed
      */
-    public Optional<Instant> judged(Alarms verdict, Instant now) {
+    public Optional<Instant> judged(ActiveAlarms verdict, Instant now) {
         AlertDelay delay = rules.delay();
-        Alarms alarms = delay.isSet() ? verdict.withUpdates() : verdict;
+        ActiveAlarms alarms = delay.isSet() ? verdict.withUpdates() : verdict;
         waiting.lasting(alarms, alarm -> !rules.isOwnFailure(alarm) && !isKnownSymptom(alarm), delay, now)
                 .forEach(seen -> raise(seen, now));
         waitingEvents.lasting(alarms.grace(), delay, now).stream()
@@ -123,7 +123,7 @@ public final class NotificationTracker {
                 .min(Instant::compareTo);
     }
 
-    private void followEnds(Alarms alarms, Instant now) {
+    private void followEnds(ActiveAlarms alarms, Instant now) {
         Map<FaultKey, FaultNotificationState.End> shown = new HashMap<>();
         notices.forEach((key, notice) -> notice.alarm()
                 .filter(_ -> !alarms.raised().containsKey(key))
@@ -160,7 +160,7 @@ public final class NotificationTracker {
     }
 
     /** Compares the faults with what the peers that answer say about the same receiver. Call it before {@link #due}. */
-    public void compare(Collection<ReceiverReport> peers, Instant now) {
+    public void compare(Collection<AlertDeliveryReport> peers, Instant now) {
         deliveries.hear(peers, now);
         Map.copyOf(notices)
                 .forEach((key, notice) -> deliveries
@@ -173,7 +173,7 @@ public final class NotificationTracker {
     }
 
     /** Returns what the peers are told about the receiver. */
-    public List<ReceiverReport.Delivered> delivered(Instant now) {
+    public List<AlertDeliveryReport.Delivered> delivered(Instant now) {
         return deliveries.report(notices, now);
     }
 
@@ -207,7 +207,7 @@ public final class NotificationTracker {
                 now);
     }
 
-    private void raise(WaitingAlarm seen, Instant now) {
+    private void raise(DebouncedAlarm seen, Instant now) {
         Alarm alarm = seen.alarm();
         FaultNotificationState known = notices.get(alarm.key());
         Event event = alarm.asEvent();

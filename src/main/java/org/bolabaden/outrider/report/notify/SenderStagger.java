@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.peers.ReceiverReport;
+import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
 
 /**
  * Keeps the nodes that share a receiver from sending at the same moment. Not thread-safe.
@@ -31,7 +31,7 @@ public final class SenderStagger {
      *
      * @param peers the reports on the same receiver, by the names of the peers that answer
      */
-    public boolean take(Optional<Instant> due, Map<String, ReceiverReport> peers, Instant now) {
+    public boolean take(Optional<Instant> due, Map<String, AlertDeliveryReport> peers, Instant now) {
         if (due.isEmpty() || due.get().isAfter(now.plus(LEAD))) {
             end();
             return false;
@@ -39,7 +39,7 @@ public final class SenderStagger {
         if (announced.isEmpty()) {
             ticket = 1
                     + peers.values().stream()
-                            .mapToLong(ReceiverReport::ticket)
+                            .mapToLong(AlertDeliveryReport::ticket)
                             .max()
                             .orElse(0);
         }
@@ -49,7 +49,7 @@ public final class SenderStagger {
                 && (peers.isEmpty() || !since.plus(waitAmong(peers)).isAfter(now));
     }
 
-    private Duration waitAmong(Map<String, ReceiverReport> peers) {
+    private Duration waitAmong(Map<String, AlertDeliveryReport> peers) {
         long ahead = peers.entrySet().stream()
                 .filter(peer -> isAhead(peer.getKey(), peer.getValue().ticket()))
                 .count();

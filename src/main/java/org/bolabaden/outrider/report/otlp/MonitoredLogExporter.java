@@ -6,7 +6,7 @@ import io.opentelemetry.sdk.logs.export.LogRecordExporter;
 import java.util.Collection;
 
 /** Exports log records over OTLP, and reports when that fails. */
-record MonitoredLogExporter(LogRecordExporter to, DeliveryEvents outage) implements LogRecordExporter {
+record MonitoredLogExporter(LogRecordExporter to, ExportFailureReporter outage) implements LogRecordExporter {
     @Override
     public CompletableResultCode export(Collection<LogRecordData> records) {
         return outage.watch(to.export(records));

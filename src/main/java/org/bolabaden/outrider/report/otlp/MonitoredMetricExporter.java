@@ -8,7 +8,7 @@ import io.opentelemetry.sdk.metrics.export.MetricExporter;
 import java.util.Collection;
 
 /** Exports metrics over OTLP, and reports when that fails. */
-record MonitoredMetricExporter(MetricExporter to, DeliveryEvents outage) implements MetricExporter {
+record MonitoredMetricExporter(MetricExporter to, ExportFailureReporter outage) implements MetricExporter {
     @Override
     public AggregationTemporality getAggregationTemporality(InstrumentType type) {
         return to.getAggregationTemporality(type);

@@ -6,7 +6,7 @@ import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.util.Collection;
 
 /** Exports spans over OTLP, and reports when that fails. */
-record MonitoredSpanExporter(SpanExporter to, DeliveryEvents outage) implements SpanExporter {
+record MonitoredSpanExporter(SpanExporter to, ExportFailureReporter outage) implements SpanExporter {
     @Override
     public CompletableResultCode export(Collection<SpanData> spans) {
         return outage.watch(to.export(spans));

@@ -44,9 +44,9 @@ public final class OtlpExport implements AutoCloseable {
 
     private final InstantSource clock;
     private final OpenTelemetrySdk sdk;
-    private final Optional<BackendSpans> spans;
+    private final Optional<HealthChangeSpanWriter> spans;
     private final Runnable unfollow;
-    private BackendTraces traces;
+    private PendingHealthChangeTraces traces;
 
     /**
      * All series of this process.
@@ -59,7 +59,7 @@ public final class OtlpExport implements AutoCloseable {
     private OtlpExport(
             NodeSettings settings, URI endpoint, String version, EventLog events, Series series, InstantSource clock) {
         this.clock = clock;
-        this.traces = new BackendTraces(settings.haproxy().socket().isPresent());
+        this.traces = new PendingHealthChangeTraces(settings.haproxy().socket().isPresent());
         Otlp otlp = settings.otlp();
         Resource resource = Resource.builder()
                 .put("service.name", "outrider")
@@ -70,7 +70,7 @@ public final class OtlpExport implements AutoCloseable {
         Receiver receiver = new Receiver(
                 endpoint,
                 otlp.headersFile()
-                        .map(file -> new Headers(file, events))
+                        .map(file -> new CollectorRequestHeaders(file, events))
                         .<Supplier<Map<String, String>>>map(headers -> headers::read)
                         .orElse(Map::of));
         OpenTelemetrySdkBuilder builder = OpenTelemetrySdk.builder();
@@ -85,7 +85,7 @@ public final class OtlpExport implements AutoCloseable {
         }
         sdk = builder.build();
         spans = otlp.signals().contains(Otlp.Signal.TRACES)
-                ? Optional.of(new BackendSpans(sdk.getTracer(SCOPE)))
+                ? Optional.of(new HealthChangeSpanWriter(sdk.getTracer(SCOPE)))
                 : Optional.empty();
         unfollow = otlp.signals().contains(Otlp.Signal.LOGS)
                 ? events.follow(new EventLogRecordWriter(sdk.getLogsBridge().get(SCOPE))::write)
@@ -124,7 +124,7 @@ public final class OtlpExport implements AutoCloseable {
         return SdkTracerProvider.builder()
                 .setResource(resource)
                 .addSpanProcessor(
-                        BatchSpanProcessor.builder(new MonitoredSpanExporter(to, new DeliveryEvents(events, "traces")))
+                        BatchSpanProcessor.builder(new MonitoredSpanExporter(to, new ExportFailureReporter(events, "traces")))
                                 .setScheduleDelay(SOON)
                                 .build())
                 .build();
@@ -140,7 +140,7 @@ public final class OtlpExport implements AutoCloseable {
         return SdkLoggerProvider.builder()
                 .setResource(resource)
                 .addLogRecordProcessor(BatchLogRecordProcessor.builder(
-                                new MonitoredLogExporter(to, new DeliveryEvents(events, "logs")))
+                                new MonitoredLogExporter(to, new ExportFailureReporter(events, "logs")))
                         .setScheduleDelay(SOON)
                         .build())
                 .build();
@@ -158,7 +158,7 @@ public final class OtlpExport implements AutoCloseable {
         return SdkMeterProvider.builder()
                 .setResource(resource)
                 .registerMetricReader(PeriodicMetricReader.builder(
-                                new MonitoredMetricExporter(to, new DeliveryEvents(events, "metrics")))
+                                new MonitoredMetricExporter(to, new ExportFailureReporter(events, "metrics")))
                         .setInterval(interval)
                         .build())
                 .registerMetricProducer(of -> collect(
@@ -189,9 +189,9 @@ public final class OtlpExport implements AutoCloseable {
         if (spans.isEmpty() || change.before().status() == change.after().status()) {
             return;
         }
-        BackendTrace trace = new BackendTrace(
-                BackendSpans.about(change),
-                last.map(check -> new BackendTrace.Span(
+        HealthChangeTrace trace = new HealthChangeTrace(
+                HealthChangeSpanWriter.about(change),
+                last.map(check -> new HealthChangeTrace.Span(
                         check.at(), check.at().plusNanos(check.timings().total()))),
                 clock.instant(),
                 Optional.empty(),
@@ -215,13 +215,13 @@ public final class OtlpExport implements AutoCloseable {
         write(take(before -> before.proven(sequence, clock.instant())));
     }
 
-    private synchronized List<BackendTrace> take(java.util.function.Function<BackendTraces, BackendTraces.Step> turn) {
-        BackendTraces.Step step = turn.apply(traces);
+    private synchronized List<HealthChangeTrace> take(java.util.function.Function<PendingHealthChangeTraces, PendingHealthChangeTraces.Step> turn) {
+        PendingHealthChangeTraces.Step step = turn.apply(traces);
         traces = step.next();
         return step.done();
     }
 
-    private void write(List<BackendTrace> done) {
+    private void write(List<HealthChangeTrace> done) {
         spans.ifPresent(to -> done.forEach(to::write));
     }
 

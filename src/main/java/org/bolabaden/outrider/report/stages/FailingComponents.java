@@ -12,18 +12,18 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.CauseSource;
+import org.bolabaden.outrider.support.cause.FaultCauseProvider;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.EventNames;
-import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
 
 /**
  * Makes a cause of every source, file and thread that keeps failing. A part needs no code for that: it fails from its event
  * {@code NAME_failed} until its event {@code NAME_recovered}, and a thread while its turns end with a bug. Safe for use by several threads.
  */
-public final class FailingComponents implements Stage, CauseSource {
+public final class FailingComponents implements Stage, FaultCauseProvider {
 
     private static final String FAILED = "_failed";
     private static final String RECOVERED = "_recovered";
@@ -61,13 +61,13 @@ public final class FailingComponents implements Stage, CauseSource {
                             "the nodes' shared store (Redis or etcd) does not answer",
                             "Start the store, or correct 'peers:' in watcher.yaml."));
 
-    private final Supplier<Stream<Heartbeat>> threads;
+    private final Supplier<Stream<ThreadHeartbeat>> threads;
     private final Map<String, Cause> failing = new ConcurrentHashMap<>();
 
     private record Words(String title, String next) {}
 
     /** Follows the events from now on, so make it before the parts. */
-    public FailingComponents(EventLog events, Supplier<Stream<Heartbeat>> threads) {
+    public FailingComponents(EventLog events, Supplier<Stream<ThreadHeartbeat>> threads) {
         this.threads = threads;
         events.witness(this::take);
     }
@@ -110,7 +110,7 @@ public final class FailingComponents implements Stage, CauseSource {
     @Override
     public List<Cause> causes(Instant now) {
         Stream<Cause> bugs = threads.get()
-                .filter(Heartbeat::keepsFailing)
+                .filter(ThreadHeartbeat::keepsFailing)
                 .map(thread -> Cause.ofConfiguration(
                         CauseKind.PART,
                         "thread " + thread.name(),

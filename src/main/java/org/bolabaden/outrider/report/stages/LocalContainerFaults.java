@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 
@@ -20,16 +20,16 @@ final class LocalContainerFaults {
 
     private LocalContainerFaults() {}
 
-    static List<HostNameFault> of(QueryableStages stages) {
+    static List<SiteRequestPathFault> of(QueryableStages stages) {
         return Stream.of(
-                        NodeStateCollector.usesFinders() ? found(stages) : Stream.<HostNameFault>empty(),
+                        NodeStateCollector.usesFinders() ? found(stages) : Stream.<SiteRequestPathFault>empty(),
                         unhealthy(stages),
-                        stages.frontDoor().failedContainers().stream().map(new AuthAdvice(stages.discovery())::addedTo))
+                        stages.frontDoor().failedContainers().stream().map(new AuthServerAddressAdvice(stages.discovery())::addedTo))
                 .flatMap(Function.identity())
                 .toList();
     }
 
-    private static Stream<HostNameFault> found(QueryableStages stages) {
+    private static Stream<SiteRequestPathFault> found(QueryableStages stages) {
         return Stream.of(
                         stages.discovery().view().labelFaults().stream(),
                         stages.containers().faults().stream(),
@@ -39,7 +39,7 @@ final class LocalContainerFaults {
     }
 
     /** Traefik drops an unhealthy container by itself. One with a label of Outrider's own stays in use while its port is open. */
-    private static Stream<HostNameFault> unhealthy(QueryableStages stages) {
+    private static Stream<SiteRequestPathFault> unhealthy(QueryableStages stages) {
         return stages.discovery().view().containers().stream()
                 .filter(container ->
                         container.health() == Container.Health.UNHEALTHY && container.hasLabelBelow("outrider."))
@@ -51,9 +51,9 @@ final class LocalContainerFaults {
                         .map(backend -> unhealthy(container, backend)));
     }
 
-    private static HostNameFault unhealthy(Container container, Backend backend) {
+    private static SiteRequestPathFault unhealthy(Container container, Backend backend) {
         String service = backend.id().service().value();
-        return new HostNameFault(
+        return new SiteRequestPathFault(
                 service,
                 Optional.of(service),
                 new RequestPathStepFault(

@@ -11,10 +11,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer.Failure;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer.Order;
-import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
  * Says why names have no good certificate, in the words of their orders. Pure.
@@ -37,7 +37,7 @@ record MissingCertificates(
      * @param refused the hosts for which this node's proxy shows a certificate that browsers refuse
      * @param failing the hosts whose containers are down, since the check refuses the certificate of their node
      */
-    List<HostNameFault> faults(Set<String> refused, Set<String> failing) {
+    List<SiteRequestPathFault> faults(Set<String> refused, Set<String> failing) {
         Map<String, RequestPathStepFault> found = new LinkedHashMap<>();
         for (Order order : orders) {
             order.failure()
@@ -49,7 +49,7 @@ record MissingCertificates(
                         .or(() -> refused.contains(host) ? Optional.empty() : Optional.of(notOrdered()))
                         .ifPresent(fault -> found.putIfAbsent(host, fault)));
         return found.entrySet().stream()
-                .map(one -> new HostNameFault(one.getKey(), one.getValue()))
+                .map(one -> new SiteRequestPathFault(one.getKey(), one.getValue()))
                 .toList();
     }
 
@@ -78,7 +78,7 @@ record MissingCertificates(
         return orders.stream()
                 .filter(order -> order.names().covers(host))
                 .findFirst()
-                .map(order -> new ClaimedHost(host).isPattern() && order.due().isEmpty()
+                .map(order -> new HostNameOrWildcard(host).isPattern() && order.due().isEmpty()
                         ? withoutWildcard(order)
                         : awaited(order, String.join(", ", stray.apply(host))));
     }

@@ -17,19 +17,19 @@ import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.watch.CopyUnreadyReason;
-import org.bolabaden.outrider.health.budget.EdgeLatency;
-import org.bolabaden.outrider.health.budget.EdgeProbeBudgets;
+import org.bolabaden.outrider.health.budget.RecentTraefikLatency;
+import org.bolabaden.outrider.health.budget.TraefikProbeRateLimiters;
 import org.bolabaden.outrider.health.sentinel.DataLoss;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.report.verdict.CheckFault;
-import org.bolabaden.outrider.report.verdict.CheckFaults;
-import org.bolabaden.outrider.report.verdict.DetectedCauses;
+import org.bolabaden.outrider.report.verdict.NonBackendCheckFault;
+import org.bolabaden.outrider.report.verdict.CheckFailureClassifier;
+import org.bolabaden.outrider.report.verdict.DetectedFaultCauses;
 import org.bolabaden.outrider.report.verdict.LocalProxyEvidence;
 import org.bolabaden.outrider.report.verdict.NodeState;
-import org.bolabaden.outrider.report.verdict.StartingCopies;
+import org.bolabaden.outrider.report.verdict.StartingContainerNotices;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -60,7 +60,7 @@ final class NodeStateCollector {
     }
 
     NodeState read() {
-        List<Cause> failures = new ArrayList<>(ConfigurationCauses.of(stages, now));
+        List<Cause> failures = new ArrayList<>(ConfigurationFaultCollector.of(stages, now));
         stages.primaries().dataLosses().forEach(loss -> failures.add(cause(loss)));
         List<Cause> found = new ArrayList<>(starting());
         stages.noted().causes(now).forEach(cause -> (cause.kind().isMeasured() ? failures : found).add(cause));
@@ -72,7 +72,7 @@ final class NodeStateCollector {
         RequestPathFaultCollector names = new RequestPathFaultCollector(stages, plan, health, planned);
         LocalProxyEvidence edge = new LocalProxyEvidence(
                 stages.frontDoor().ways().stream()
-                        .map(new AuthAdvice(stages.discovery())::addedTo)
+                        .map(new AuthServerAddressAdvice(stages.discovery())::addedTo)
                         .toList(),
                 names.seen(),
                 names.failedAtOwners(),
@@ -92,8 +92,8 @@ final class NodeStateCollector {
                 List.copyOf(failures),
                 edge,
                 usesFinders()
-                        ? new DetectedCauses(List.copyOf(found), names.found(), checkFaults())
-                        : DetectedCauses.NONE);
+                        ? new DetectedFaultCauses(List.copyOf(found), names.found(), checkFaults())
+                        : DetectedFaultCauses.NONE);
     }
 
     /** Traefik has no router for a container until its health check passes, so such a copy is among the gone ones. */
@@ -103,14 +103,14 @@ final class NodeStateCollector {
                                 .filter(backend -> stages.containers()
                                         .condition(backend.id())
                                         .equals(Optional.of(CopyUnreadyReason.STARTING)))
-                                .map(backend -> StartingCopies.note(backend.id().service(), backend.node(), now)),
+                                .map(backend -> StartingContainerNotices.note(backend.id().service(), backend.node(), now)),
                         PlannedRouting.of(plan).gone().all().stream()
                                 .filter(gone -> gone.missing().isStarting()
                                         && !PlannedRouting.of(plan)
                                                 .gone()
                                                 .dead()
                                                 .contains(gone.node()))
-                                .map(gone -> StartingCopies.note(gone.service(), gone.node(), now)))
+                                .map(gone -> StartingContainerNotices.note(gone.service(), gone.node(), now)))
                 .distinct()
                 .toList();
     }
@@ -125,14 +125,14 @@ final class NodeStateCollector {
         return since;
     }
 
-    private Map<BackendId, CheckFault> checkFaults() {
-        Map<BackendId, CheckFault> faults = new HashMap<>();
+    private Map<BackendId, NonBackendCheckFault> checkFaults() {
+        Map<BackendId, NonBackendCheckFault> faults = new HashMap<>();
         for (Backend backend : stages.services().backends()) {
             Optional.ofNullable(health.get(backend.id()))
                     .flatMap(known -> known.verdict().evidence().lastFailure())
-                    .flatMap(why -> CheckFaults.of(
+                    .flatMap(why -> CheckFailureClassifier.of(
                                     why, stages.services().nodes().containsKey(backend.node()))
-                            .or(() -> budgets().at(backend.address()).flatMap(edge -> CheckFaults.ofEdge(why, edge))))
+                            .or(() -> budgets().at(backend.address()).flatMap(edge -> CheckFailureClassifier.ofEdge(why, edge))))
                     .ifPresent(fault -> faults.put(backend.id(), fault));
         }
         return faults;
@@ -158,8 +158,8 @@ final class NodeStateCollector {
 
     private VerdictInput.OfNode node(NodeName name) {
         boolean away = planned.reason(name).isPresent();
-        boolean slow = budgets().of(name).speed() == EdgeLatency.SLOW;
-        String dns = away || stages.health().isolation().isPresent() ? "" : new DnsAdvice(stages, self).of(name);
+        boolean slow = budgets().of(name).speed() == RecentTraefikLatency.SLOW;
+        String dns = away || stages.health().isolation().isPresent() ? "" : new DeadNodeDnsAdvice(stages, self).of(name);
         if (name.equals(self)) {
             return new VerdictInput.OfNode(
                     name.value(),
@@ -213,7 +213,7 @@ final class NodeStateCollector {
                 : VerdictInput.Contact.DOUBTFUL;
     }
 
-    private EdgeProbeBudgets budgets() {
+    private TraefikProbeRateLimiters budgets() {
         return stages.discovery().links().edges().budgets();
     }
 }

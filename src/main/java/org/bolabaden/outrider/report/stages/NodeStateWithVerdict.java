@@ -12,8 +12,8 @@ import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.history.HistoryStage;
-import org.bolabaden.outrider.report.history.ServerSeries;
+import org.bolabaden.outrider.report.history.HistoryRecordingStage;
+import org.bolabaden.outrider.report.history.LatencyWeightSeries;
 import org.bolabaden.outrider.report.verdict.NodeState;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.observe.ResponseTimes;
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.observe.ResponseTimes;
 public record NodeStateWithVerdict(NodeState state, Verdict overview) {
 
     /** Returns the sample for the history. Uptime goes by the checks where a service is not verified. */
-    HistoryStage.Sample sample(
+    HistoryRecordingStage.Sample sample(
             Function<BackendId, Optional<Integer>> responseMicros, Function<BackendId, ResponseTimes> totals) {
         Map<String, Optional<Instant>> unproven = new HashMap<>();
         state.health().forEach((backend, known) -> {
@@ -35,7 +35,7 @@ public record NodeStateWithVerdict(NodeState state, Verdict overview) {
         });
         Map<String, Integer> micros = new HashMap<>();
         state.plan().services().forEach((name, service) -> micros.put(name.value(), micros(service, responseMicros)));
-        return new HistoryStage.Sample(
+        return new HistoryRecordingStage.Sample(
                 overview.byChecks(),
                 name -> micros.getOrDefault(name, 0),
                 unproven,
@@ -43,8 +43,8 @@ public record NodeStateWithVerdict(NodeState state, Verdict overview) {
                 readings(totals));
     }
 
-    private Map<BackendId, ServerSeries.Reading> readings(Function<BackendId, ResponseTimes> totals) {
-        Map<BackendId, ServerSeries.Reading> readings = new HashMap<>();
+    private Map<BackendId, LatencyWeightSeries.Reading> readings(Function<BackendId, ResponseTimes> totals) {
+        Map<BackendId, LatencyWeightSeries.Reading> readings = new HashMap<>();
         state.plan()
                 .services()
                 .values()
@@ -54,9 +54,9 @@ public record NodeStateWithVerdict(NodeState state, Verdict overview) {
                                     .map(share -> share.percent().points())
                                     .orElse(100)
                             : 0;
-                    ServerSeries.Reading reading = new ServerSeries.Reading(
+                    LatencyWeightSeries.Reading reading = new LatencyWeightSeries.Reading(
                             weight, totals.apply(server.backend().id()));
-                    if (!reading.equals(ServerSeries.Reading.IDLE)) {
+                    if (!reading.equals(LatencyWeightSeries.Reading.IDLE)) {
                         readings.put(server.backend().id(), reading);
                     }
                 }));

@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
+import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.ServiceTree;
-import org.bolabaden.outrider.fleet.traefik.model.TlsEntryPoints;
+import org.bolabaden.outrider.fleet.traefik.model.TlsSafeEntryPoints;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.probe.socket.TcpActivity;
 import org.bolabaden.outrider.health.probe.socket.TcpInfoReader;
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.health.probe.socket.TcpInfoReader;
  * <p>A silent stream looks like one of the idle connections that Traefik keeps for 90 s. So a connection counts until it is ruled out:
  * no client's connection has its times, or Traefik's counters say that all requests have ended.
  */
-record OpenStreamCounter(TraefikConfig traefik, TraefikMetrics metrics) {
+record OpenStreamCounter(TraefikConfig traefik, TraefikMetricsExporter metrics) {
 
     /** Returns how many of these connections to a backend of the service may carry a stream. */
     long among(List<TcpActivity> connections, Service service) {
@@ -57,7 +57,7 @@ record OpenStreamCounter(TraefikConfig traefik, TraefikMetrics metrics) {
                         Collectors.flatMapping(router -> router.entryPoints().stream(), Collectors.toSet())));
         Set<String> internal = new HashSet<>(byInternal.getOrDefault(true, Set.of()));
         internal.removeAll(byInternal.getOrDefault(false, Set.of()));
-        TlsEntryPoints.forVisitors(traefik).forEach(internal::remove);
+        TlsSafeEntryPoints.forVisitors(traefik).forEach(internal::remove);
         return traefik.entryPoints().values().stream()
                 .filter(one -> !internal.contains(one.name()))
                 .map(EntryPoint::port)
@@ -70,7 +70,7 @@ record OpenStreamCounter(TraefikConfig traefik, TraefikMetrics metrics) {
                 connections.stream().map(TcpActivity::server).collect(Collectors.toSet());
         Set<String> services = tree.services().keySet().stream()
                 .filter(name -> tree.servers(name).stream()
-                        .flatMap(url -> TraefikSessions.literal(url).stream())
+                        .flatMap(url -> TraefikDrainProgress.literal(url).stream())
                         .anyMatch(servers::contains))
                 .collect(Collectors.toSet());
         return traefik.http().routers().values().stream()

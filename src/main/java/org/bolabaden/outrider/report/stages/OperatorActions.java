@@ -14,7 +14,7 @@ import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReplicas;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainImpact;
 import org.bolabaden.outrider.health.drain.DrainRefusedException;
@@ -44,7 +44,7 @@ public record OperatorActions(QueryableStages stages, Consumer<Boolean> taking) 
      * @param accepted the held-back changes to force through
      * @param fetch look at the registry's repository first, if there is one
      */
-    public void reload(ForcedChanges accepted, boolean fetch) {
+    public void reload(ForceReloadOptions accepted, boolean fetch) {
         taking.accept(accepted.shrink());
         if (fetch) {
             stages.distribution().lookNow();
@@ -97,7 +97,7 @@ public record OperatorActions(QueryableStages stages, Consumer<Boolean> taking) 
      *     backend, or could move no client
      */
     public Drain drain(DrainTarget target, DrainRequest request, Consumer<String> unsafe) throws DrainRefusedException {
-        new DrainCoverage(stages).check(target, request.forced(), unsafe);
+        new HaproxyDrainPrecheck(stages).check(target, request.forced(), unsafe);
         Optional<SiteDrain> site = SiteDrain.of(stages, target, request, unsafe);
         if (request.movesPrimaries()) {
             stages.drains().refuseIfLast(target, request, world());
@@ -112,14 +112,14 @@ public record OperatorActions(QueryableStages stages, Consumer<Boolean> taking) 
 
     private DrainImpact.World world() {
         Map<BackendId, BackendHealth> health = stages.health().snapshot();
-        Map<BackendId, PassthroughCopies.Copy> passed =
+        Map<BackendId, PassthroughReplicas.Copy> passed =
                 stages.discovery().routing().planned().passedCopies();
-        Set<BackendId> keptOut = new DrainCoverage(stages).keptOut();
+        Set<BackendId> keptOut = new HaproxyDrainPrecheck(stages).keptOut();
         return new DrainImpact.World(
                 stages.drainable(),
                 id -> {
                     BackendHealth known = health.get(id);
-                    PassthroughCopies.Copy copy = passed.get(id);
+                    PassthroughReplicas.Copy copy = passed.get(id);
                     return (known != null && known.verdict().up() && !keptOut.contains(id))
                             || (copy != null && copy.status() == BackendVerdict.Status.UP);
                 },

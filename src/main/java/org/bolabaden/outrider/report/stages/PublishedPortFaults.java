@@ -18,8 +18,8 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.report.verdict.CheckFaults;
-import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.report.verdict.CheckFailureClassifier;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -44,7 +44,7 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
     }
 
     /** Finds the ports that are open for the node that reports, and closed for this one. */
-    Stream<HostNameFault> behindFirewall(NodeName node, NodeReport report, Instant now) {
+    Stream<SiteRequestPathFault> behindFirewall(NodeName node, NodeReport report, Instant now) {
         return backends.stream()
                 .filter(backend -> backend.node().equals(node) && isHealthy(backend, report))
                 .flatMap(backend ->
@@ -58,7 +58,7 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
                                 && one.published() == backend.address().port());
     }
 
-    private static HostNameFault closed(Backend backend, FailureReason why) {
+    private static SiteRequestPathFault closed(Backend backend, FailureReason why) {
         return fault(
                 backend,
                 new RequestPathStepFault(
@@ -75,7 +75,7 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
     }
 
     /** Finds this node's containers that publish their port at another address than the one that the nodes connect to. */
-    Stream<HostNameFault> atOtherAddress(List<Container> running, Instant now) {
+    Stream<SiteRequestPathFault> atOtherAddress(List<Container> running, Instant now) {
         return backends.stream()
                 .filter(backend ->
                         backend.local() && HostName.isAddress(backend.address().host()))
@@ -83,7 +83,7 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
                 .flatMap(backend -> running.stream().flatMap(container -> misplaced(backend, container).stream()));
     }
 
-    private static Optional<HostNameFault> misplaced(Backend backend, Container container) {
+    private static Optional<SiteRequestPathFault> misplaced(Backend backend, Container container) {
         Endpoint wanted = backend.address();
         List<Container.Port> ports = container.ports().stream()
                 .filter(port -> port.published() == wanted.port() && !port.udp())
@@ -115,11 +115,11 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
                         && !known.verdict().since().isAfter(since))
                 .flatMap(BackendHealth::last)
                 .flatMap(ProbeResult::failure)
-                .filter(why -> CheckFaults.NO_CONNECTION.contains(why.kind()));
+                .filter(why -> CheckFailureClassifier.NO_CONNECTION.contains(why.kind()));
     }
 
-    private static HostNameFault fault(Backend backend, RequestPathStepFault fault) {
+    private static SiteRequestPathFault fault(Backend backend, RequestPathStepFault fault) {
         String service = backend.id().service().value();
-        return new HostNameFault(service, Optional.of(service), fault);
+        return new SiteRequestPathFault(service, Optional.of(service), fault);
     }
 }

@@ -15,34 +15,34 @@ import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
 import org.bolabaden.outrider.apply.certificates.CertificateStage;
 import org.bolabaden.outrider.apply.dns.update.DnsRecordsStage;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
-import org.bolabaden.outrider.apply.haproxy.sessions.RemainingSessionsCounter;
-import org.bolabaden.outrider.apply.haproxy.sessions.SessionCount;
+import org.bolabaden.outrider.apply.haproxy.sessions.DrainingSessionsCounter;
+import org.bolabaden.outrider.apply.haproxy.sessions.BackendSessionCounter;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.proxyfiles.ProxyFiles;
+import org.bolabaden.outrider.apply.proxyfiles.AuxiliaryProxyFileWriter;
 import org.bolabaden.outrider.apply.render.OutputStage;
 import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
-import org.bolabaden.outrider.config.distribution.DistributionStage;
+import org.bolabaden.outrider.config.distribution.GitPollingStage;
 import org.bolabaden.outrider.config.distribution.editions.RegistryReplicationStage;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.running.RegistryStage;
+import org.bolabaden.outrider.config.registry.running.RegistryReloadStage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.fleet.peers.CheckSharingStage;
+import org.bolabaden.outrider.fleet.peers.HealthCheckSharingStage;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
-import org.bolabaden.outrider.fleet.peers.PeerStage;
-import org.bolabaden.outrider.fleet.peers.ReceiverReport;
+import org.bolabaden.outrider.fleet.peers.PeerReportStage;
+import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
 import org.bolabaden.outrider.fleet.routing.DesiredServicesView;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
-import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
+import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
 import org.bolabaden.outrider.fleet.watch.RedundantCheckFilter;
 import org.bolabaden.outrider.health.drain.DrainStage;
 import org.bolabaden.outrider.health.outliers.OutlierStage;
-import org.bolabaden.outrider.health.probe.RecentChecks;
-import org.bolabaden.outrider.health.sentinel.PrimaryStage;
+import org.bolabaden.outrider.health.probe.RecentCheckDurations;
+import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.plan.EffectiveBackends;
@@ -50,16 +50,16 @@ import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlannerThread;
-import org.bolabaden.outrider.report.frontdoor.EdgeCertificates;
-import org.bolabaden.outrider.report.frontdoor.FrontDoorStage;
-import org.bolabaden.outrider.report.history.HistoryStage;
+import org.bolabaden.outrider.report.frontdoor.ProxyCertificateInventory;
+import org.bolabaden.outrider.report.frontdoor.ProxyVerificationStage;
+import org.bolabaden.outrider.report.history.HistoryRecordingStage;
 import org.bolabaden.outrider.report.otlp.OtlpExport;
 import org.bolabaden.outrider.report.traffic.RequestCounter;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
-import org.bolabaden.outrider.support.cause.CauseSource;
+import org.bolabaden.outrider.support.cause.FaultCauseProvider;
 import org.bolabaden.outrider.support.observe.EventLog;
-import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.jboss.logging.Logger;
 
@@ -75,41 +75,41 @@ public record QueryableStages(
         String version,
         Instant started,
         EventLog events,
-        DistributionStage distribution,
+        GitPollingStage distribution,
         RegistryReplicationStage editions,
-        RegistryStage registry,
+        RegistryReloadStage registry,
         RoutingStage discovery,
-        RecentChecks recentChecks,
+        RecentCheckDurations recentChecks,
         RedundantCheckFilter containers,
-        CheckSharingStage sharing,
+        HealthCheckSharingStage sharing,
         HealthTracker health,
         HealthEventReporter healthEvents,
-        PrimaryStage primaries,
-        PeerStage peers,
+        PrimaryTrackingStage primaries,
+        PeerReportStage peers,
         CertificateStage certificates,
         CertificateOrderer orderer,
-        EdgeCertificates edgeCertificates,
+        ProxyCertificateInventory edgeCertificates,
         DrainStage drains,
         DnsRecordsStage records,
         PlannerThread planner,
         LatestPlan planned,
-        ProxyFiles proxyFiles,
+        AuxiliaryProxyFileWriter proxyFiles,
         OutputStage outputs,
         Optional<HaproxyStage> haproxy,
         LiveRouterPlanner traefik,
-        TraefikMetrics traefikMetrics,
-        TraefikSessions traefikSessions,
+        TraefikMetricsExporter traefikMetrics,
+        TraefikDrainProgress traefikSessions,
         RequestCounter requests,
-        UnrenderedServices unrendered,
+        ServicesMissingFromProxies unrendered,
         OutlierStage outliers,
-        FrontDoorStage frontDoor,
-        HistoryStage history,
-        VerdictStage verdict,
+        ProxyVerificationStage frontDoor,
+        HistoryRecordingStage history,
+        StatusEvaluationStage verdict,
         Optional<OtlpExport> otlp,
-        Supplier<List<ReceiverReport>> receivers,
-        CauseSource noted,
+        Supplier<List<AlertDeliveryReport>> receivers,
+        FaultCauseProvider noted,
         Supplier<List<MetricsWriter.Source>> series,
-        Supplier<Stream<Heartbeat>> heartbeats) {
+        Supplier<Stream<ThreadHeartbeat>> heartbeats) {
     private static final Logger LOG = Logger.getLogger(QueryableStages.class);
 
     public Configuration running() {
@@ -149,27 +149,27 @@ public record QueryableStages(
      * Returns the present sessions of each drained backend. A backend of services.yaml is left out if neither proxy
      * has a server for it, or answers. Blocks for a second at most.
      */
-    public Map<BackendId, SessionCount.Busy> busy() {
-        Map<BackendId, SessionCount.Busy> all = new HashMap<>(busyInHaproxy());
+    public Map<BackendId, BackendSessionCounter.Busy> busy() {
+        Map<BackendId, BackendSessionCounter.Busy> all = new HashMap<>(busyInHaproxy());
         discovery
                 .view()
                 .drainedServing()
-                .forEach((backend, serving) -> all.put(backend, new SessionCount.Busy(0, serving)));
+                .forEach((backend, serving) -> all.put(backend, new BackendSessionCounter.Busy(0, serving)));
         // Only its owner knows whether another node's container still gets visitors, and says so in its report.
         drained().stream()
                 .filter(backend -> services()
                         .service(backend.service())
                         .flatMap(Service::route)
                         .isPresent())
-                .forEach(backend -> all.putIfAbsent(backend, new SessionCount.Busy(0, false)));
+                .forEach(backend -> all.putIfAbsent(backend, new BackendSessionCounter.Busy(0, false)));
         // Traefik does not count the connections that it passes through.
         discovery.routing().planned().passedCopies().forEach((backend, copy) -> {
             if (copy.drained()) {
-                all.put(backend, new SessionCount.Busy(0, copy.inUse()));
+                all.put(backend, new BackendSessionCounter.Busy(0, copy.inUse()));
             }
         });
         if (!drains.inForce().isEmpty()) {
-            traefikSessions.busy(this).forEach((backend, load) -> all.merge(backend, load, SessionCount.Busy::orMore));
+            traefikSessions.busy(this).forEach((backend, load) -> all.merge(backend, load, BackendSessionCounter.Busy::orMore));
         }
         return all;
     }
@@ -199,7 +199,7 @@ public record QueryableStages(
     }
 
     /** Returns the present state as a sample for the history. */
-    public HistoryStage.Sample sample() {
+    public HistoryRecordingStage.Sample sample() {
         return verdict.judge().sample(outliers::responseMicros, outliers::responseTotal);
     }
 
@@ -210,7 +210,7 @@ public record QueryableStages(
                 .collect(Collectors.toSet());
     }
 
-    private Map<BackendId, SessionCount.Busy> busyInHaproxy() {
+    private Map<BackendId, BackendSessionCounter.Busy> busyInHaproxy() {
         try {
             return haproxy.isPresent() ? haproxy.get().busy(drained()) : Map.of();
         } catch (IOException silent) {
@@ -233,7 +233,7 @@ public record QueryableStages(
                 health.isolation().map(SuspectedPartition::reason),
                 health.summary(running.registry()),
                 drains.own().toldAt(Instant.now()),
-                RemainingSessionsCounter.of(drains.inForce(), drainable(), this::busy),
+                DrainingSessionsCounter.of(drains.inForce(), drainable(), this::busy),
                 peers.fleet());
         return report.offering(own.offers(), own.containers(), deadProxies())
                 .remembering(own.ages())

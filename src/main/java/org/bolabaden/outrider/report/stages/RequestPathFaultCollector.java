@@ -12,11 +12,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peer;
@@ -27,12 +27,12 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.verdict.CheckFault;
-import org.bolabaden.outrider.report.verdict.CheckFaults;
+import org.bolabaden.outrider.report.verdict.NonBackendCheckFault;
+import org.bolabaden.outrider.report.verdict.CheckFailureClassifier;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
-import org.bolabaden.outrider.report.verdict.ServiceHosts;
+import org.bolabaden.outrider.report.verdict.ServiceHostNameIndex;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
-import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.jspecify.annotations.Nullable;
@@ -98,7 +98,7 @@ final class RequestPathFaultCollector {
         return ofOwners.stream().filter(name -> kind.test(name.fault().kind()));
     }
 
-    private Stream<VerdictInput.OfName> here(Stream<HostNameFault> faults) {
+    private Stream<VerdictInput.OfName> here(Stream<SiteRequestPathFault> faults) {
         Set<String> ended = PlannedRouting.of(plan).gone().ended().values().stream()
                 .map(gone -> gone.name().host())
                 .collect(Collectors.toSet());
@@ -106,13 +106,13 @@ final class RequestPathFaultCollector {
     }
 
     /** The proxies keep a removed or forgotten host for a while, but its certificate and its router are no longer wanted. */
-    private boolean hasEnded(HostNameFault fault, Set<String> endedHosts) {
+    private boolean hasEnded(SiteRequestPathFault fault, Set<String> endedHosts) {
         return endedHosts.contains(fault.host())
                 && PlannedRouting.of(plan).names().forHost(fault.host()).isEmpty();
     }
 
-    private Stream<HostNameFault> ofOrders() {
-        Map<String, HostNameFault> refused = new TreeMap<>();
+    private Stream<SiteRequestPathFault> ofOrders() {
+        Map<String, SiteRequestPathFault> refused = new TreeMap<>();
         stages.frontDoor().faults().stream()
                 .filter(name -> name.fault().step() == RequestPathStep.CERTIFICATE)
                 .forEach(name -> refused.put(name.host(), name));
@@ -121,11 +121,11 @@ final class RequestPathFaultCollector {
             if (failsByCertificate(known.verdict())) {
                 stages.services().service(backend.service()).stream()
                         .filter(service -> service.route().isPresent())
-                        .flatMap(ServiceHosts::of)
+                        .flatMap(ServiceHostNameIndex::of)
                         .forEach(failing::add);
             }
         });
-        List<HostNameFault> ordered = new MissingCertificates(
+        List<SiteRequestPathFault> ordered = new MissingCertificates(
                         stages.orderer().orders(),
                         stages.edgeCertificates()::lacks,
                         () -> servicesByHost().keySet(),
@@ -134,13 +134,13 @@ final class RequestPathFaultCollector {
         return ordered.stream().map(one -> asGraveAs(one, refused.get(one.host())));
     }
 
-    private static HostNameFault asGraveAs(HostNameFault order, @Nullable HostNameFault handshake) {
+    private static SiteRequestPathFault asGraveAs(SiteRequestPathFault order, @Nullable SiteRequestPathFault handshake) {
         if (handshake == null || !handshake.fault().outage()) {
             return order;
         }
         RequestPathStepFault shown = handshake.fault();
         RequestPathStepFault why = order.fault();
-        return new HostNameFault(
+        return new SiteRequestPathFault(
                 order.host(),
                 handshake.service(),
                 new RequestPathStepFault(shown.step(), shown.kind(), shown.title(), why.why(), why.next(), true));
@@ -150,8 +150,8 @@ final class RequestPathFaultCollector {
         return verdict.status() == BackendVerdict.Status.DOWN
                 && verdict.evidence()
                         .lastFailure()
-                        .flatMap(why -> CheckFaults.of(why, true))
-                        .filter(CheckFault::isOfCertificate)
+                        .flatMap(why -> CheckFailureClassifier.of(why, true))
+                        .filter(NonBackendCheckFault::isOfCertificate)
                         .isPresent();
     }
 
@@ -164,28 +164,28 @@ final class RequestPathFaultCollector {
     }
 
     /** A node's containers may be stopped while it is drained, so their faults count only afterwards. */
-    private Stream<VerdictInput.OfName> ofOwner(NodeName node, List<HostNameFault> faults) {
+    private Stream<VerdictInput.OfName> ofOwner(NodeName node, List<SiteRequestPathFault> faults) {
         if (planned.reason(node).isPresent()) {
             return Stream.empty();
         }
         return faults.stream().filter(fault -> !isOutAsPlanned(node, fault)).map(fault -> at(node, fault));
     }
 
-    private boolean isOutAsPlanned(NodeName node, HostNameFault fault) {
+    private boolean isOutAsPlanned(NodeName node, SiteRequestPathFault fault) {
         return concerned(fault).stream()
                 .flatMap(service -> service.backends().stream())
                 .anyMatch(backend ->
                         backend.node().equals(node) && planned.reason(backend).isPresent());
     }
 
-    private Stream<HostNameFault> ofPorts(Peer peer, NodeReport report) {
+    private Stream<SiteRequestPathFault> ofPorts(Peer peer, NodeReport report) {
         return peer.answersDirectly() && !report.containers().isEmpty()
                 ? PublishedPortFaults.of(stages, () -> health).behindFirewall(peer.node(), report, Instant.now())
                 : Stream.empty();
     }
 
     /** Finds the containers that a peer reports as healthy, while this node gets no connection to that peer's Traefik. */
-    private Stream<HostNameFault> ofHop(Peer peer, NodeReport report) {
+    private Stream<SiteRequestPathFault> ofHop(Peer peer, NodeReport report) {
         if (!peer.answersDirectly()
                 || peer.heardOnlyBy().isPresent()
                 || !report.deadProxies().isEmpty()
@@ -199,14 +199,14 @@ final class RequestPathFaultCollector {
                         .map(BackendHealth::verdict)
                         .filter(verdict -> verdict.status() == BackendVerdict.Status.DOWN)
                         .flatMap(verdict -> verdict.evidence().lastFailure().stream())
-                        .filter(why -> CheckFaults.NO_CONNECTION.contains(why.kind()))
+                        .filter(why -> CheckFailureClassifier.NO_CONNECTION.contains(why.kind()))
                         .map(why -> noConnection(name, why)));
     }
 
-    private static HostNameFault noConnection(DiscoveredBackend name, FailureReason why) {
+    private static SiteRequestPathFault noConnection(DiscoveredBackend name, FailureReason why) {
         Backend backend = name.backend();
-        return new HostNameFault(
-                OfferedRoute.hostOf(name.route()),
+        return new SiteRequestPathFault(
+                AdvertisedRoute.hostOf(name.route()),
                 Optional.of(backend.id().service().value()),
                 new RequestPathStepFault(
                         RequestPathStep.HOP,
@@ -221,19 +221,19 @@ final class RequestPathFaultCollector {
                         false));
     }
 
-    private VerdictInput.OfName at(NodeName node, HostNameFault fault) {
+    private VerdictInput.OfName at(NodeName node, SiteRequestPathFault fault) {
         return new VerdictInput.OfName(
                 fault,
                 node.value(),
                 concerned(fault).stream().map(service -> service.name().value()).toList());
     }
 
-    private List<Service> concerned(HostNameFault fault) {
+    private List<Service> concerned(SiteRequestPathFault fault) {
         // A tcp service has no host name, so its own name stands in the fault.
         Stream<Service> atPort = fault.service().equals(Optional.of(fault.host()))
                 ? plan.services().values().stream()
                         .map(ServicePlan::service)
-                        .filter(service -> service.section() == Section.TCP)
+                        .filter(service -> service.section() == ServicesYamlSection.TCP)
                 : Stream.empty();
         // A request for a pattern has one of its names.
         Stream<Service> byPattern = servicesByHost().containsKey(fault.host())
@@ -253,7 +253,7 @@ final class RequestPathFaultCollector {
     /** Computed only if a step fails. */
     private Map<String, List<Service>> servicesByHost() {
         if (servicesByHost == null) {
-            servicesByHost = ServiceHosts.of(plan);
+            servicesByHost = ServiceHostNameIndex.of(plan);
         }
         return servicesByHost;
     }

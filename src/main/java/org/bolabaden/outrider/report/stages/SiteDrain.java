@@ -8,14 +8,14 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.routing.RoutingView;
 import org.bolabaden.outrider.fleet.routing.ServiceContainers;
@@ -47,7 +47,7 @@ record SiteDrain(QueryableStages stages, Service site) {
             }
         }
         Optional<SiteDrain> site = service.filter(
-                        one -> one.section() == Section.HTTP && hasEdgeFile(stages.settings()))
+                        one -> one.section() == ServicesYamlSection.HTTP && hasEdgeFile(stages.settings()))
                 .map(one -> new SiteDrain(stages, one));
         if (site.isEmpty() && request.message().isPresent()) {
             throw new DrainRefusedException(
@@ -106,7 +106,7 @@ record SiteDrain(QueryableStages stages, Service site) {
     }
 
     private static Stream<String> hosts(Service service) {
-        return service.section() != Section.HTTP
+        return service.section() != ServicesYamlSection.HTTP
                 ? Stream.empty()
                 : service.route()
                         .map(route -> Stream.of(route.host().text()))
@@ -127,7 +127,7 @@ record SiteDrain(QueryableStages stages, Service site) {
                     .filter(route -> service.route()
                             .filter(own -> own.rule().equals(route.rule()))
                             .isPresent())
-                    .map(OfferedRoute::service)
+                    .map(AdvertisedRoute::service)
                     .collect(Collectors.toSet());
             node.routes().stream()
                     .filter(route -> behind.contains(route.service()))

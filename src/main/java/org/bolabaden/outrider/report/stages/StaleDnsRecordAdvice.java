@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.dns.PublicAddress;
+import org.bolabaden.outrider.apply.dns.PublicAddressClassifier;
 
 /**
  * Tells the user which address to take out of the DNS records that he keeps, while a node serves no visitors. Pure.
@@ -58,7 +58,7 @@ record StaleDnsRecordAdvice(Set<String> ofNode, Set<String> ofOthers) {
     }
 
     private static boolean isPublic(String address) {
-        return PublicAddress.isPublic(InetAddress.ofLiteral(address));
+        return PublicAddressClassifier.isPublic(InetAddress.ofLiteral(address));
     }
 
     private static String listed(Collection<String> addresses, Predicate<String> wanted) {

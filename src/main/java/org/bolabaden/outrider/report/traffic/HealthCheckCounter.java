@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.peers.CheckCountReports;
+import org.bolabaden.outrider.fleet.peers.SentProbeCountReports;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 
@@ -21,12 +21,12 @@ public final class HealthCheckCounter {
     private static final Set<Integer> OF_A_GATEWAY = Set.of(502, 503, 504);
 
     private final Supplier<Registry> registry;
-    private final CheckCountReports notices;
-    final OwnRequestDeduction atHaproxy = new OwnRequestDeduction();
-    final OwnRequestDeduction atTraefik = new OwnRequestDeduction();
+    private final SentProbeCountReports notices;
+    final ProxyProbeSubtractor atHaproxy = new ProxyProbeSubtractor();
+    final ProxyProbeSubtractor atTraefik = new ProxyProbeSubtractor();
     private final Map<ServiceName, Long> failures = new ConcurrentHashMap<>();
 
-    public HealthCheckCounter(Supplier<Registry> registry, CheckCountReports notices) {
+    public HealthCheckCounter(Supplier<Registry> registry, SentProbeCountReports notices) {
         this.registry = registry;
         this.notices = notices;
     }
@@ -36,8 +36,8 @@ public final class HealthCheckCounter {
         if (backend.url().isEmpty() || !hasMetARouter(result) || !isDiscovered(backend)) {
             return;
         }
-        CheckCountReports.Checked check =
-                new CheckCountReports.Checked(backend.id().service(), result.status() >= FIRST_ERROR);
+        SentProbeCountReports.Checked check =
+                new SentProbeCountReports.Checked(backend.id().service(), result.status() >= FIRST_ERROR);
         ProbeResult.Timings took = result.timings();
         // The TCP handshake takes one round trip, which Traefik's own measure of the request does not have.
         double seconds = Math.max(0, took.total() - took.dns() - took.tls() - 2 * took.connect()) / 1e9;
@@ -60,8 +60,8 @@ public final class HealthCheckCounter {
 
     /** Takes a request that went through one of this node's proxies, which has counted it like a visitor's. */
     public void visited(Backend backend, boolean byHaproxy, int status, Duration took) {
-        CheckCountReports.Checked check =
-                new CheckCountReports.Checked(backend.id().service(), status >= FIRST_ERROR);
+        SentProbeCountReports.Checked check =
+                new SentProbeCountReports.Checked(backend.id().service(), status >= FIRST_ERROR);
         if (!isDiscovered(backend)) {
             (byHaproxy ? atHaproxy : atTraefik).add(backend.id().service(), check.failed());
         } else if (backend.local()) {
@@ -85,7 +85,7 @@ public final class HealthCheckCounter {
         }
     }
 
-    CheckCountReports notices() {
+    SentProbeCountReports notices() {
         return notices;
     }
 

@@ -10,11 +10,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.traffic.HaproxyRequestCounter;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
+import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
@@ -49,7 +49,7 @@ public final class RequestCounter implements MetricsWriter.Source {
     public record Inputs(
             Supplier<Registry> registry,
             Optional<HaproxyRequestCounter> haproxy,
-            TraefikMetrics traefik,
+            TraefikMetricsExporter traefik,
             Supplier<Optional<TraefikConfig>> routers,
             HealthCheckCounter checks,
             Function<BackendId, Optional<ProbeResult>> lastCheck) {}
@@ -72,11 +72,11 @@ public final class RequestCounter implements MetricsWriter.Source {
     /** Returns the totals of the services whose requests a proxy reports now. Asks no proxy. */
     public Map<String, Traffic> traffic() {
         return update().stream()
-                .filter(ServiceTotals::isCounted)
-                .collect(Collectors.toMap(one -> one.service().value(), ServiceTotals::traffic));
+                .filter(ServiceTrafficTotals::isCounted)
+                .collect(Collectors.toMap(one -> one.service().value(), ServiceTrafficTotals::traffic));
     }
 
-    private synchronized List<ServiceTotals> update() {
+    private synchronized List<ServiceTrafficTotals> update() {
         Registry registry = inputs.registry().get();
         Map<ServiceName, HaproxyRequestCounter.OfService> haproxy =
                 inputs.haproxy().map(HaproxyRequestCounter::take).orElse(Map.of());
@@ -94,12 +94,12 @@ public final class RequestCounter implements MetricsWriter.Source {
         inputs.checks().keepOnly(registry.services().keySet());
         boolean traefik = inputs.traefik().isUp();
         return registry.services().values().stream()
-                .map(service -> new ServiceTotals(
+                .map(service -> new ServiceTrafficTotals(
                         service.name(),
                         totals.getOrDefault(service.name(), RequestCounts.NONE),
                         inputs.checks().failures(service.name()),
                         Optional.ofNullable(haproxy.get(service.name())),
-                        traefik && service.section() == Section.HTTP))
+                        traefik && service.section() == ServicesYamlSection.HTTP))
                 .toList();
     }
 

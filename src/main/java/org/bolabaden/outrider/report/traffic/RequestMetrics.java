@@ -13,9 +13,9 @@ public final class RequestMetrics {
     private RequestMetrics() {}
 
     /** Writes the series of these services. */
-    public static void write(MetricsWriter out, List<ServiceTotals> services) {
-        List<ServiceTotals> counted =
-                services.stream().filter(ServiceTotals::isCounted).toList();
+    public static void write(MetricsWriter out, List<ServiceTrafficTotals> services) {
+        List<ServiceTrafficTotals> counted =
+                services.stream().filter(ServiceTrafficTotals::isCounted).toList();
         out.counter(
                 "outrider_service_requests_total",
                 "Client requests to the service, or sessions if it is not HTTP. Each is counted on only one node.");
@@ -26,7 +26,7 @@ public final class RequestMetrics {
                 "outrider_service_response_seconds",
                 MetricsWriter.MetricType.SUMMARY,
                 "Response time of the service's requests.");
-        counted.stream().filter(ServiceTotals::isHttp).forEach(one -> {
+        counted.stream().filter(ServiceTrafficTotals::isHttp).forEach(one -> {
             sample(out, "_sum", one).is(one.counts().seconds());
             sample(out, "_count", one).is(one.counts().timed());
         });
@@ -35,7 +35,7 @@ public final class RequestMetrics {
         services.forEach(one -> sample(out, "", one).is(one.failedChecks()));
     }
 
-    private static void errors(MetricsWriter out, ServiceTotals one) {
+    private static void errors(MetricsWriter out, ServiceTrafficTotals one) {
         if (one.isHttp()) {
             sample(out, "", one).label("kind", "http_5xx").is(one.counts().responses5xx());
         }
@@ -48,7 +48,7 @@ public final class RequestMetrics {
         }
     }
 
-    private static MetricsWriter sample(MetricsWriter out, String ending, ServiceTotals one) {
+    private static MetricsWriter sample(MetricsWriter out, String ending, ServiceTrafficTotals one) {
         return (ending.isEmpty() ? out.sample() : out.sample(ending))
                 .label("service", one.service().value());
     }

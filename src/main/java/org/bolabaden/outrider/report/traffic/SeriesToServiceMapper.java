@@ -15,7 +15,7 @@ import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /** Tells for which service, and in which role, Traefik has counted a series of requests. Pure. */
 final class SeriesToServiceMapper {
@@ -79,15 +79,15 @@ final class SeriesToServiceMapper {
     }
 
     /** A router that also takes hosts which are no services counts for none. */
-    private Stream<ClaimedHost> hosts(Rule rule) {
-        List<ClaimedHost> patterns = HostPatterns.in(rule);
+    private Stream<HostNameOrWildcard> hosts(Rule rule) {
+        List<HostNameOrWildcard> patterns = HostPatterns.in(rule);
         if (rule.takesUnnamedHosts()
                 && (patterns.isEmpty() || !patterns.stream().allMatch(rules::hasEntry))) {
             return Stream.empty();
         }
         Stream<String> names = Stream.concat(
                 rule.matchers().flatMap(matcher -> matcher.hosts().stream()), HostPatterns.apexes(rule, patterns));
-        return Stream.concat(patterns.stream(), names.map(ClaimedHost::new));
+        return Stream.concat(patterns.stream(), names.map(HostNameOrWildcard::new));
     }
 
     /** Returns the service under which the requests for this one's container are counted. */

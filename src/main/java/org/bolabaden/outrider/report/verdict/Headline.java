@@ -53,7 +53,7 @@ record Headline(Condition condition, String text) {
         Headline served = served(
                 words,
                 services,
-                UpdateGrace.updating(causes),
+                RedeployAlertGrace.updating(causes),
                 unverified,
                 troubles > 0 || causes.stream().anyMatch(cause -> cause.kind().degrades()));
         if (worst.isEmpty()) {

@@ -38,10 +38,10 @@ public record NodeState(
         Map<BackendId, Instant> downSince,
         List<Cause> failures,
         LocalProxyEvidence edge,
-        DetectedCauses findings) {
+        DetectedFaultCauses findings) {
 
-    /** Returns this state with other findings, such as {@link DetectedCauses#NONE}. */
-    public NodeState with(DetectedCauses others) {
+    /** Returns this state with other findings, such as {@link DetectedFaultCauses#NONE}. */
+    public NodeState with(DetectedFaultCauses others) {
         return new NodeState(now, plan, health, proxies, planned, nodes, isolation, downSince, failures, edge, others);
     }
 

@@ -68,7 +68,7 @@ public final class NotReadyCauses {
      */
     static List<Cause> ofServices(
             VerdictInput facts, VerdictPhrases words, Map<String, Condition> conditions, List<Cause> causes) {
-        List<String> updating = UpdateGrace.updating(causes);
+        List<String> updating = RedeployAlertGrace.updating(causes);
         Map<Condition, List<String>> unserved = new EnumMap<>(Condition.class);
         for (VerdictInput.OfService service : facts.services()) {
             Condition condition = conditions.getOrDefault(service.name(), Condition.UNKNOWN);

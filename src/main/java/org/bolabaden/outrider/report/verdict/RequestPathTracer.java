@@ -22,7 +22,7 @@ public final class RequestPathTracer {
     private final NodeState state;
     private final Optional<RouteEvidence> way;
     private final String host;
-    private final Optional<Destination> destination;
+    private final Optional<TracedRequestTarget> destination;
     private final List<VerdictInput.OfName> faults;
     private final Verdict verdict;
 
@@ -31,13 +31,13 @@ public final class RequestPathTracer {
      *
      * @param destination empty if the name has become no service
      */
-    public RequestPathTracer(NodeState state, Verdict verdict, String host, Optional<Destination> destination) {
+    public RequestPathTracer(NodeState state, Verdict verdict, String host, Optional<TracedRequestTarget> destination) {
         this.state = state;
         this.host = host;
         this.destination = destination;
         this.verdict = verdict;
         this.faults = state.faults().stream().filter(this::concerns).toList();
-        this.way = Optional.ofNullable(new HostNameEvaluator(state, new ServiceFacts(state).all())
+        this.way = Optional.ofNullable(new SiteHealthEvaluator(state, new ServiceStateAssembler(state).all())
                 .all()
                 .get(destination.map(to -> to.service().name().value()).orElse(host)));
     }
@@ -50,7 +50,7 @@ public final class RequestPathTracer {
         if (destination.isEmpty()) {
             return true;
         }
-        Destination to = destination.get();
+        TracedRequestTarget to = destination.get();
         boolean ofOwner = fault.fault().step().compareTo(RequestPathStep.HOP) >= 0;
         // While a backend serves, the faults of its twins and of the host's other routers are not on the visitor's way.
         return fault.services().contains(to.service().name().value())
@@ -135,7 +135,7 @@ public final class RequestPathTracer {
         return switch (cause.kind()) {
             case PROXY -> RequestPathStep.ROUTER;
             case LINK -> RequestPathStep.HOP;
-            default -> destination.map(Destination::failing).orElse(RequestPathStep.CONTAINER);
+            default -> destination.map(TracedRequestTarget::failing).orElse(RequestPathStep.CONTAINER);
         };
     }
 
@@ -150,7 +150,7 @@ public final class RequestPathTracer {
                             ? NOT_REACHED
                             : "the host name has no working router, so no node serves it");
         }
-        Destination to = destination.get();
+        TracedRequestTarget to = destination.get();
         return switch (step) {
             case CERTIFICATE -> certificate(to);
             case ROUTER -> unverified(step).orElseGet(() -> router(to));
@@ -173,7 +173,7 @@ public final class RequestPathTracer {
                 denied ? "this node's resolver has no address for the name" : "this node's resolver does not answer");
     }
 
-    private StepResult certificate(Destination to) {
+    private StepResult certificate(TracedRequestTarget to) {
         if (to.isPassed()) {
             return StepResult.notNeeded(
                     RequestPathStep.CERTIFICATE, "the container's node presents its own certificate");
@@ -184,7 +184,7 @@ public final class RequestPathTracer {
                         RequestPathStep.CERTIFICATE, "this node has seen no certificate for the name"));
     }
 
-    private StepResult router(Destination to) {
+    private StepResult router(TracedRequestTarget to) {
         String self = state.self().name();
         if (to.isPassed() || state.edge().routed().contains(to.service().name().value())) {
             return StepResult.passed(RequestPathStep.ROUTER, "Traefik on " + self + " takes the request");
@@ -200,7 +200,7 @@ public final class RequestPathTracer {
                         : "not tested, because no backend is serving");
     }
 
-    private StepResult hop(Destination to, Backend backend) {
+    private StepResult hop(TracedRequestTarget to, Backend backend) {
         if (backend.local() || !to.isRouted()) {
             return StepResult.notNeeded(
                     RequestPathStep.HOP,
@@ -223,7 +223,7 @@ public final class RequestPathTracer {
         return StepResult.passed(RequestPathStep.HOP, "to " + backend.node() + ", " + how);
     }
 
-    private StepResult ownerRouter(Destination to) {
+    private StepResult ownerRouter(TracedRequestTarget to) {
         if (!to.isRouted()) {
             return StepResult.notNeeded(RequestPathStep.OWNER_ROUTER, "the backend is reached at its own port, not through its node's Traefik");
         }
@@ -239,7 +239,7 @@ public final class RequestPathTracer {
                 : StepResult.unknown(RequestPathStep.OWNER_ROUTER, NOT_REACHED);
     }
 
-    private StepResult container(Destination to) {
+    private StepResult container(TracedRequestTarget to) {
         if (to.serving()) {
             return StepResult.passed(
                     RequestPathStep.CONTAINER,

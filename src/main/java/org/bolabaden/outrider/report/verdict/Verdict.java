@@ -25,7 +25,7 @@ public record Verdict(
         Map<String, Condition> nodes,
         List<String> unverified,
         Set<String> pending,
-        UpdateGrace grace) {
+        RedeployAlertGrace grace) {
 
     /** Creates an overview in which no name lacks evidence. */
     public Verdict(
@@ -34,18 +34,18 @@ public record Verdict(
             List<Cause> causes,
             Map<String, Condition> services,
             Map<String, Condition> nodes) {
-        this(condition, headline, causes, services, nodes, List.of(), Set.of(), UpdateGrace.NONE);
+        this(condition, headline, causes, services, nodes, List.of(), Set.of(), RedeployAlertGrace.NONE);
     }
 
     /** Returns the verdict on every name that anything asks for, of which those are being updated. Pure. */
     public static Verdict of(NodeState state, Set<String> updating) {
         VerdictInputBuilder facts = new VerdictInputBuilder(state);
-        return new NodeEvaluator(facts.facts(), facts.names(updating)).verdict();
+        return new OverallStatusEvaluator(facts.facts(), facts.names(updating)).verdict();
     }
 
     /** Returns the verdict by the checks and findings alone, in a time proportional to the number of backends. */
     public static Verdict of(VerdictInput facts) {
-        return new NodeEvaluator(facts, HostNameFacts.NONE).verdict();
+        return new OverallStatusEvaluator(facts, SiteHealthEvidence.NONE).verdict();
     }
 
     /**
@@ -63,7 +63,7 @@ public record Verdict(
                 condition, headline, causes.stream().map(change).toList(), services, nodes, unverified, pending, grace);
     }
 
-    public Verdict allowing(UpdateGrace other) {
+    public Verdict allowing(RedeployAlertGrace other) {
         return new Verdict(condition, headline, causes, services, nodes, unverified, pending, other);
     }
 

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 
 /**
@@ -131,9 +131,9 @@ public record VerdictInput(
             boolean planned,
             Instant since,
             String why,
-            Optional<CheckFault> fault) {
+            Optional<NonBackendCheckFault> fault) {
 
-        /** Creates the facts of a backend whose checks have no {@link CheckFault}. */
+        /** Creates the facts of a backend whose checks have no {@link NonBackendCheckFault}. */
         public OfBackend(
                 String name,
                 String node,
@@ -165,7 +165,7 @@ public record VerdictInput(
      * @param node the node at which it fails
      * @param services the services that it concerns; none if the name has become no service
      */
-    public record OfName(HostNameFault name, String node, List<String> services) {
+    public record OfName(SiteRequestPathFault name, String node, List<String> services) {
 
         public RequestPathStepFault fault() {
             return name.fault();

@@ -23,13 +23,13 @@ final class VerdictInputBuilder {
 
     VerdictInputBuilder(NodeState state) {
         this.state = state;
-        this.services = new ServiceFacts(state).all();
+        this.services = new ServiceStateAssembler(state).all();
     }
 
     VerdictInput facts() {
         List<Cause> noted = Stream.concat(state.failures().stream(), state.findings().causes().stream())
                 .filter(cause -> !isAvertedByHaproxy(cause))
-                .filter(cause -> !RedundantSentinelCauses.includes(cause, services, state.now()))
+                .filter(cause -> !DuplicateSentinelFaults.includes(cause, services, state.now()))
                 .map(this::withLostWrites)
                 .toList();
         return new VerdictInput(
@@ -42,9 +42,9 @@ final class VerdictInputBuilder {
                 state.faults());
     }
 
-    HostNameFacts names(Set<String> updating) {
-        return new HostNameFacts(
-                new HostNameEvaluator(state, services).all(),
+    SiteHealthEvidence names(Set<String> updating) {
+        return new SiteHealthEvidence(
+                new SiteHealthEvaluator(state, services).all(),
                 state.edge().faults().stream()
                         .flatMap(fault -> fault.services().stream())
                         .collect(Collectors.toSet()),
@@ -107,7 +107,7 @@ final class VerdictInputBuilder {
             return cause;
         }
         List<String> split = state.plan().services().values().stream()
-                .filter(service -> ServiceFacts.servesBesidePrimary(service, state.proxies()))
+                .filter(service -> ServiceStateAssembler.servesBesidePrimary(service, state.proxies()))
                 .map(service -> service.service().name().value())
                 .toList();
         return split.isEmpty()

@@ -64,7 +64,7 @@ public final class FileContent {
             if (!found.isRegularFile() || found.size() != bytes.length) {
                 return false;
             }
-            ComparingOutputStream now = new ComparingOutputStream(bytes);
+            CopyOnChangeBuffer now = new CopyOnChangeBuffer(bytes);
             try (InputStream in = Files.newInputStream(file)) {
                 in.transferTo(now);
             }

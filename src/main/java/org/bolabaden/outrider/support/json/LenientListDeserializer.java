@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Has the mapper read a list of {@link SkippableRecord}s entry by entry, and leave out the invalid ones. */
+/** Has the mapper read a list of {@link SkipIfInvalidRecord}s entry by entry, and leave out the invalid ones. */
 final class LenientListDeserializer extends SimpleDeserializers {
     private static final long serialVersionUID = 1;
 
@@ -25,15 +25,15 @@ final class LenientListDeserializer extends SimpleDeserializers {
             TypeDeserializer entryType,
             JsonDeserializer<?> entryDeserializer) {
         Class<?> entry = type.getContentType().getRawClass();
-        return SkippableRecord.class.isAssignableFrom(entry)
-                ? new ValidEntries(entry.asSubclass(SkippableRecord.class))
+        return SkipIfInvalidRecord.class.isAssignableFrom(entry)
+                ? new ValidEntries(entry.asSubclass(SkipIfInvalidRecord.class))
                 : null;
     }
 
     private static final class ValidEntries extends JsonDeserializer<List<?>> {
-        private final Class<? extends SkippableRecord> entry;
+        private final Class<? extends SkipIfInvalidRecord> entry;
 
-        ValidEntries(Class<? extends SkippableRecord> entry) {
+        ValidEntries(Class<? extends SkipIfInvalidRecord> entry) {
             this.entry = entry;
         }
 

@@ -83,7 +83,7 @@ public final class HostName {
     public static Optional<String> parse(String written) {
         boolean dotted = written.length() > 1 && written.endsWith(".") && !written.endsWith("..");
         try {
-            String name = InternationalName.toAscii(dotted ? written.substring(0, written.length() - 1) : written);
+            String name = PunycodeConverter.toAscii(dotted ? written.substring(0, written.length() - 1) : written);
             return Optional.of(name).filter(host -> isValid(host) && !(dotted && isAddress(host)));
         } catch (IllegalArgumentException | ArithmeticException noName) {
             return Optional.empty();

@@ -42,7 +42,7 @@ public final class EventLog implements EventSink, AutoCloseable {
     private final EventJson json;
     private final PrintStream out;
     private final Function<RecordedEvent, String> outLine;
-    private final Optional<EventFile> file;
+    private final Optional<RotatingEventLogFile> file;
     private final EventCounts counts = new EventCounts();
     // Guarded by the lock on the recent events.
     private final EventRateLimit suppression = new EventRateLimit();
@@ -70,7 +70,7 @@ public final class EventLog implements EventSink, AutoCloseable {
      * @param out where the lines go
      * @param file where they go too
      */
-    public EventLog(EventJson json, InstantSource clock, PrintStream out, Optional<EventFile> file) {
+    public EventLog(EventJson json, InstantSource clock, PrintStream out, Optional<RotatingEventLogFile> file) {
         this(json, clock, out, json::line, file);
     }
 
@@ -84,7 +84,7 @@ public final class EventLog implements EventSink, AutoCloseable {
             InstantSource clock,
             PrintStream out,
             Function<RecordedEvent, String> outLine,
-            Optional<EventFile> file) {
+            Optional<RotatingEventLogFile> file) {
         this.clock = clock;
         this.json = json;
         this.out = out;
@@ -189,7 +189,7 @@ public final class EventLog implements EventSink, AutoCloseable {
             Thread.currentThread().interrupt();
         }
         out.flush();
-        file.ifPresent(EventFile::close);
+        file.ifPresent(RotatingEventLogFile::close);
     }
 
     private void write(RecordedEvent recorded) {

@@ -33,7 +33,7 @@ public final class PeriodicWorker implements AutoCloseable {
     private final Duration afterFault;
     private final Duration patience;
     private final Thread thread;
-    private final Heartbeat heartbeat;
+    private final ThreadHeartbeat heartbeat;
     private final long beatNanos;
     private final Semaphore news = new Semaphore(0);
     private final AtomicBoolean woken = new AtomicBoolean();
@@ -76,7 +76,7 @@ public final class PeriodicWorker implements AutoCloseable {
         this.afterFault = afterFault;
         this.patience = patience;
         this.thread = Thread.ofPlatform().name(name).daemon().unstarted(this::work);
-        this.heartbeat = new Heartbeat(thread, longestTurn);
+        this.heartbeat = new ThreadHeartbeat(thread, longestTurn);
         this.beatNanos = Math.max(1, longestTurn.toNanos() / 4);
     }
 
@@ -115,7 +115,7 @@ public final class PeriodicWorker implements AutoCloseable {
     }
 
     /** Returns the heartbeat that shows whether the worker's thread is alive. */
-    public Heartbeat heartbeat() {
+    public ThreadHeartbeat heartbeat() {
         return heartbeat;
     }
 

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.support.observe;
 /**
  * Makes text safe to show or to pass into a proxy's configuration: visible characters only, on one line. All text from
  * outside passes through here before it becomes part of a message. So a remote party cannot forge a log line, control a
- * terminal, hide text, or make Outrider repeat a secret that it was sent ({@link SecretsInUse}) or that a rule holds
- * ({@link RuleRedactor}).
+ * terminal, hide text, or make Outrider repeat a secret that it was sent ({@link KnownSecretsRedactor}) or that a rule holds
+ * ({@link TraefikRuleRedactor}).
  */
 public final class PrintableText {
     private static final int BYTE = 0x100;
@@ -88,7 +88,7 @@ public final class PrintableText {
     private static String harmless(String text, int most) {
         // Only the beginning of a long text is searched, because no more than that is shown.
         int looked = (int) Math.min(text.length(), 2L * most + LONGEST_SECRET);
-        return SecretsInUse.ALL.without(RuleRedactor.of(beginning(text, looked)));
+        return KnownSecretsRedactor.ALL.without(TraefikRuleRedactor.of(beginning(text, looked)));
     }
 
     /** The text with every hidden character replaced by a space. */

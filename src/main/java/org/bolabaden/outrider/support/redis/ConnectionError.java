@@ -33,11 +33,11 @@ public final class ConnectionError {
                         text.startsWith("Connection refused") ? "connection refused" : "cannot be reached: " + text;
                     case RedisProtocolException nonsense ->
                         "connection closed: " + text + "; expected a Redis or a Sentinel: see what listens there";
-                    case RedisRefusedException refusal
+                    case RedisErrorReplyException refusal
                     when refusal.isOfLogin() ->
                         REFUSED_LOGIN + " (" + refusal.code() + "): check that the password file has the right"
                                 + " password";
-                    case RedisRefusedException refusal -> "refused: " + text;
+                    case RedisErrorReplyException refusal -> "refused: " + text;
                     case NoSuchFileException none -> ConfigExcerptRedactor.missing(Path.of(text)) + " does not exist";
                     case AccessDeniedException none -> text + " may not be read";
                     case SSLException broken -> "TLS: " + text;

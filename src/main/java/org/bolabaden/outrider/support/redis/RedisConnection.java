@@ -29,7 +29,7 @@ public final class RedisConnection {
     private final SocketAddress server;
     private final Redis client;
     private io.vertx.redis.client.@Nullable RedisConnection connection;
-    private @Nullable Subscription subscription;
+    private @Nullable PubSubDemultiplexer subscription;
     private @Nullable Throwable closedBy;
     private Consumer<List<String>> messages = message -> {};
     private Consumer<Throwable> end = why -> {};
@@ -38,8 +38,8 @@ public final class RedisConnection {
         Context loop = vertx.getOrCreateContext();
         this.vertx = vertx;
         this.server = server;
-        this.client = GuardedClient.create(
-                vertx, server, options, new ReplyGuard(most, why -> VertxLoops.emit(loop, why, this::ended)));
+        this.client = ReplyLimitedClientFactory.create(
+                vertx, server, options, new ReplyLimitFilter(most, why -> VertxLoops.emit(loop, why, this::ended)));
     }
 
     /**
@@ -56,7 +56,7 @@ public final class RedisConnection {
     }
 
     private RedisConnection connected(io.vertx.redis.client.RedisConnection made) {
-        connection = made.handler(response -> heard(Responses.reply(response))).exceptionHandler(this::ended);
+        connection = made.handler(response -> heard(VertxResponseConverter.reply(response))).exceptionHandler(this::ended);
         return this;
     }
 
@@ -77,7 +77,7 @@ public final class RedisConnection {
     /**
      * Sends a command, whose name is in capitals.
      *
-     * @return fails with a {@link RedisRefusedException} when the server refuses, else with what ended the connection
+     * @return fails with a {@link RedisErrorReplyException} when the server refuses, else with what ended the connection
      */
     public Future<Reply> ask(String... command) {
         if (connection == null || closedBy != null) {
@@ -85,7 +85,7 @@ public final class RedisConnection {
         }
         boolean subscribes = command[0].endsWith("SUBSCRIBE");
         if (subscribes && subscription == null) {
-            subscription = new Subscription(vertx, message -> messages.accept(message));
+            subscription = new PubSubDemultiplexer(vertx, message -> messages.accept(message));
         }
         Request request = Request.cmd(Command.create(command[0]));
         for (int i = 1; i < command.length; i++) {
@@ -93,7 +93,7 @@ public final class RedisConnection {
         }
         Future<Reply> sent = connection
                 .send(request)
-                .transform(done -> closedBy == null ? Responses.outcome(done) : Future.failedFuture(closedBy));
+                .transform(done -> closedBy == null ? VertxResponseConverter.outcome(done) : Future.failedFuture(closedBy));
         Future<Reply> answer = subscription == null ? sent : subscription.nextAnswer();
         if (subscription != null) {
             // On a subscribed connection, the client may take a published message for the reply, so Subscription tells
@@ -101,7 +101,7 @@ public final class RedisConnection {
             sent.onFailure(this::ended).onSuccess(subscribes ? written -> {} : this::heard);
         }
         return answer.compose(reply -> reply instanceof Reply.Refusal refusal
-                ? Future.failedFuture(RedisRefusedException.of(refusal, command[0]))
+                ? Future.failedFuture(RedisErrorReplyException.of(refusal, command[0]))
                 : Future.succeededFuture(reply));
     }
 

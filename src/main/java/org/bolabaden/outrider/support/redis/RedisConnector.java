@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.redis.ConnectionTarget.LoginUse;
 import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.secret.SecretFile;
-import org.bolabaden.outrider.support.tls.HostnameVerification;
+import org.bolabaden.outrider.support.tls.ExpectedHostnameVerification;
 import org.bolabaden.outrider.support.tls.SystemTrustManager;
 import org.bolabaden.outrider.support.tls.VertxPemFiles;
 import org.jspecify.annotations.Nullable;
@@ -85,10 +85,10 @@ public record RedisConnector(
     }
 
     private static void tls(ConnectionTarget target, NetClientOptions tcp) {
-        // HostnameVerification verifies the certificate's name, because the client only knows the IP address.
+        // ExpectedHostnameVerification verifies the certificate's name, because the client only knows the IP address.
         tcp.setSsl(true)
                 .setHostnameVerificationAlgorithm("HTTPS")
-                .setSslEngineOptions(new HostnameVerification(target.serverName()));
+                .setSslEngineOptions(new ExpectedHostnameVerification(target.serverName()));
         tcp.setTrustOptions(SystemTrustManager.options(target.tls().ca()));
         target.tls().credentials().ifPresent(own -> tcp.setKeyCertOptions(VertxPemFiles.credentials(own)));
     }
@@ -110,7 +110,7 @@ public record RedisConnector(
             return link.ask(within, "SENTINEL", "MYID")
                     .onSuccess(answer -> open.accept(target))
                     .map(link)
-                    .recover(refused -> refused instanceof RedisRefusedException one && WANTS_LOGIN.contains(one.code())
+                    .recover(refused -> refused instanceof RedisErrorReplyException one && WANTS_LOGIN.contains(one.code())
                             ? authenticate(link, target, password.get(), within)
                             : Future.failedFuture(refused));
         }
@@ -136,7 +136,7 @@ public record RedisConnector(
      */
     private Future<RedisConnection> withoutLogin(
             RedisConnection link, ConnectionTarget target, Throwable refused, Duration within) {
-        if (!(refused instanceof RedisRefusedException)) {
+        if (!(refused instanceof RedisErrorReplyException)) {
             return Future.failedFuture(refused);
         }
         return link.ask(within, "PING")

@@ -9,7 +9,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
-import org.bolabaden.outrider.support.observe.SecretsInUse;
+import org.bolabaden.outrider.support.observe.KnownSecretsRedactor;
 import org.bolabaden.outrider.support.observe.TextFileDecoder;
 
 /**
@@ -57,7 +57,7 @@ public final class SecretFile {
                 .findFirst()
                 .orElseThrow(() -> new IOException(file + ": it is empty, expected a secret in its first line"));
         // Register the secret, because a server that is sent it may repeat it in a response.
-        SecretsInUse.ALL.add(secret);
+        KnownSecretsRedactor.ALL.add(secret);
         return secret;
     }
 

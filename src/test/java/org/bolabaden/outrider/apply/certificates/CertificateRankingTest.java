@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
-import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.junit.jupiter.api.Test;
 
@@ -15,8 +15,8 @@ class CertificateRankingTest {
     static final Instant NOW = Instant.parse("2027-03-01T00:00:00Z");
     private static final CertificateDomains SHOP = CertificateDomains.of("shop.example.org");
 
-    static CertificateFacts certificate(CertificateDomains names, int fromDay, int toDay, char fingerprint) {
-        return new CertificateFacts(
+    static CertificateMetadata certificate(CertificateDomains names, int fromDay, int toDay, char fingerprint) {
+        return new CertificateMetadata(
                 names,
                 NOW.plus(Duration.ofDays(fromDay)),
                 NOW.plus(Duration.ofDays(toDay)),
@@ -24,7 +24,7 @@ class CertificateRankingTest {
                 CertificateOrigin.orderedBy(new NodeName("alder")));
     }
 
-    private static void assertWins(CertificateFacts winner, CertificateFacts loser) {
+    private static void assertWins(CertificateMetadata winner, CertificateMetadata loser) {
         assertThat(CertificateRanking.of(List.of(winner, loser), NOW).values()).containsExactly(winner);
         assertThat(CertificateRanking.of(List.of(loser, winner), NOW).values()).containsExactly(winner);
     }
@@ -47,7 +47,7 @@ class CertificateRankingTest {
 
     @Test
     void aNodeWhoseClockIsMinutesBehindTakesANewCertificate() {
-        CertificateFacts fresh = certificate(SHOP, 0, 45, 'a');
+        CertificateMetadata fresh = certificate(SHOP, 0, 45, 'a');
 
         assertThat(CertificateRanking.of(List.of(fresh, certificate(SHOP, -30, 15, 'b')), NOW.minusSeconds(600)))
                 .containsValue(fresh);

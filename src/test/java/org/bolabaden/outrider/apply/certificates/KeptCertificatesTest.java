@@ -18,8 +18,8 @@ import java.util.List;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
-import org.bolabaden.outrider.fleet.certificates.CertificateReport;
-import org.bolabaden.outrider.fleet.certificates.CertificateReportJson;
+import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
+import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventoryJson;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.process.FreePorts;
@@ -188,12 +188,12 @@ class KeptCertificatesTest {
     @Test
     void neitherTextNorReportShowsTheKey() {
         ObjectNode json = new ObjectMapper().createObjectNode();
-        CertificateReport report = new CertificateReport(List.of(shop.facts()), "{\"ordering\":true}");
-        CertificateReportJson.write(report, json);
+        NodeCertificateInventory report = new NodeCertificateInventory(List.of(shop.facts()), "{\"ordering\":true}");
+        NodeCertificateInventoryJson.write(report, json);
 
         assertThat(shop + " " + json)
                 .doesNotContain(shop.keyPem().lines().skip(1).findFirst().orElseThrow());
-        assertThatCode(() -> assertThat(CertificateReportJson.read(new ObjectMapper().readTree(json.toString())))
+        assertThatCode(() -> assertThat(NodeCertificateInventoryJson.read(new ObjectMapper().readTree(json.toString())))
                         .contains(report))
                 .doesNotThrowAnyException();
     }

@@ -16,7 +16,7 @@ final class Fleet {
 
     private final SharedZone zone;
     private final List<Member> members = new ArrayList<>();
-    private final Deque<Change> late = new ArrayDeque<>();
+    private final Deque<ZoneChange> late = new ArrayDeque<>();
 
     /** A node: what it wants, and the changes of its plan that it has not made yet. */
     static final class Member {
@@ -24,7 +24,7 @@ final class Fleet {
         boolean withdrawn;
         int address;
         Set<String> dead = Set.of();
-        private final Deque<Change> planned = new ArrayDeque<>();
+        private final Deque<ZoneChange> planned = new ArrayDeque<>();
 
         Member(String name, int address, boolean withdrawn) {
             this.name = name;
@@ -68,7 +68,7 @@ final class Fleet {
      * @return whether it read, and found nothing to do
      */
     boolean step(Member member) {
-        Change next = member.planned.poll();
+        ZoneChange next = member.planned.poll();
         if (next != null) {
             if (!zone.apply(next)) {
                 member.planned.clear();

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.bolabaden.outrider.apply.dns.Change.Purpose;
+import org.bolabaden.outrider.apply.dns.ZoneChange.Purpose;
 import org.bolabaden.outrider.apply.dns.RecordSetPlan.Standing;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.junit.jupiter.api.Test;
@@ -109,13 +109,13 @@ class RulesTest {
     void proxiesAreDeadAfterTheTimeAndWellAfterTwoGoodAnswers() {
         Duration after = Duration.ofSeconds(30);
         Optional<String> bad = Optional.of("refused");
-        ProxyHealth health = ProxyHealth.UNKNOWN.next(bad, 0, after);
+        LocalProxyHealth health = LocalProxyHealth.UNKNOWN.next(bad, 0, after);
         assertThat(health.next(bad, Duration.ofSeconds(29).toNanos(), after).dead())
                 .isEmpty();
-        assertThat(health.next(Optional.empty(), 1, after)).isEqualTo(ProxyHealth.UNKNOWN);
-        ProxyHealth dead = health.next(bad, Duration.ofSeconds(30).toNanos(), after);
+        assertThat(health.next(Optional.empty(), 1, after)).isEqualTo(LocalProxyHealth.UNKNOWN);
+        LocalProxyHealth dead = health.next(bad, Duration.ofSeconds(30).toNanos(), after);
         assertThat(dead.dead()).contains("refused");
-        ProxyHealth better = dead.next(Optional.empty(), 0, after);
+        LocalProxyHealth better = dead.next(Optional.empty(), 0, after);
         assertThat(better.dead()).isPresent();
         assertThat(better.next(bad, 0, after).next(Optional.empty(), 0, after).dead())
                 .isPresent();
@@ -156,13 +156,13 @@ class RulesTest {
                 "::"
             })
     void theInternetDoesNotRoute(String address) {
-        assertThat(PublicAddress.isPublic(InetAddress.ofLiteral(address))).isFalse();
+        assertThat(PublicAddressClassifier.isPublic(InetAddress.ofLiteral(address))).isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"203.0.113.5", "100.128.0.1", "172.32.0.1", "2a01:4f8::1", "2001:db8::5"})
     void theInternetRoutes(String address) {
-        assertThat(PublicAddress.isPublic(InetAddress.ofLiteral(address))).isTrue();
+        assertThat(PublicAddressClassifier.isPublic(InetAddress.ofLiteral(address))).isTrue();
     }
 
     @ParameterizedTest

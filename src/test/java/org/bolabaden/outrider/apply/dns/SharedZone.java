@@ -22,16 +22,16 @@ final class SharedZone {
     }
 
     /** Whether the change met what it was planned for. */
-    boolean apply(Change change) {
+    boolean apply(ZoneChange change) {
         return switch (change) {
-            case Change.Create create -> {
+            case ZoneChange.Create create -> {
                 boolean taken = isTaken(create.record(), "");
                 if (!taken) {
                     with(create.record());
                 }
                 yield !taken;
             }
-            case Change.Update update -> {
+            case ZoneChange.Update update -> {
                 boolean fits = !isTaken(update.record(), update.before().id())
                         && records.removeIf(
                                 record -> record.id().equals(update.before().id()));
@@ -40,7 +40,7 @@ final class SharedZone {
                 }
                 yield fits;
             }
-            case Change.Delete delete ->
+            case ZoneChange.Delete delete ->
                 records.removeIf(record -> record.id().equals(delete.record().id()));
         };
     }

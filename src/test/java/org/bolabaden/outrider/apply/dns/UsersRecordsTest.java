@@ -33,7 +33,7 @@ class UsersRecordsTest {
     private RecordSetPlan plan(DesiredRecord wish, ZoneRecord... observed) {
         DesiredRecords wanted = new DesiredRecords(
                 "node1", Map.of(new RecordKey("example.org", RecordType.A), wish), 60, wantsProxy, true, Set.of());
-        return new DuplicateNodeNames()
+        return new NodeNameConflictPlanner()
                 .plan(wanted, List.of(observed), Instant.EPOCH, Duration.ofMinutes(1))
                 .getFirst();
     }

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Balance;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -21,7 +21,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.Percent;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.health.weights.WeightShare;
+import org.bolabaden.outrider.health.weights.ReducedWeight;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerApplyOptions;
 import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
@@ -39,7 +39,7 @@ public final class Plans {
 
     private final Map<ServiceName, List<ServerPlan>> services = new LinkedHashMap<>();
     private final Set<ServiceName> exclusive = new HashSet<>();
-    private Section section = Section.TCP;
+    private ServicesYamlSection section = ServicesYamlSection.TCP;
     private ServiceName service;
 
     public static Plans service(String name) {
@@ -59,7 +59,7 @@ public final class Plans {
     }
 
     public Plans http() {
-        section = Section.HTTP;
+        section = ServicesYamlSection.HTTP;
         return this;
     }
 
@@ -86,7 +86,7 @@ public final class Plans {
                         ServerRule.WEIGHTS,
                         "test",
                         ServerApplyOptions.PLAIN,
-                        Optional.of(new WeightShare(new Percent(percent), "slow"))));
+                        Optional.of(new ReducedWeight(new Percent(percent), "slow"))));
         return this;
     }
 
@@ -183,8 +183,8 @@ public final class Plans {
                 name,
                 section,
                 List.of(),
-                section == Section.TCP ? OptionalInt.of(6379) : OptionalInt.empty(),
-                Balance.ROUNDROBIN,
+                section == ServicesYamlSection.TCP ? OptionalInt.of(6379) : OptionalInt.empty(),
+                BalanceAlgorithm.ROUNDROBIN,
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),

@@ -21,11 +21,11 @@ import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.PrimarySource;
+import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.PoolRules;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.Drains;
@@ -109,7 +109,7 @@ public final class RenderedHaproxy implements AutoCloseable {
         return Planner.plan(
                         1,
                         PlanInput.judged(
-                                registry, PoolRules.DEFAULT, verdicts, named(registry), Drains.NONE, Instant.EPOCH))
+                                registry, LoadBalancingSettings.DEFAULT, verdicts, named(registry), Drains.NONE, Instant.EPOCH))
                 .plan();
     }
 
@@ -117,7 +117,7 @@ public final class RenderedHaproxy implements AutoCloseable {
         Map<ServiceName, Primary> named = new LinkedHashMap<>();
         registry.services()
                 .forEach((name, service) -> service.primary().ifPresent(source -> {
-                    if (source instanceof PrimarySource.Named known) {
+                    if (source instanceof PrimaryDetectionMethod.Named known) {
                         named.put(name, new Primary.Offered(known.backend(), Instant.EPOCH, Optional.empty(), "test"));
                     }
                 }));

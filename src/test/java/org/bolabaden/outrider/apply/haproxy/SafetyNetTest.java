@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
-import org.bolabaden.outrider.apply.haproxy.socket.TableRow;
+import org.bolabaden.outrider.apply.haproxy.socket.ResponseTableCursor;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;
@@ -95,7 +95,7 @@ class SafetyNetTest {
 
     private static String status(RenderedHaproxy haproxy, String service) throws IOException {
         String answer = haproxy.runtime().ask(ProxyStats.servers(service)).getFirst();
-        TableRow server = TableRow.before(answer.lines().toList(), ',', "status", "check_status");
+        ResponseTableCursor server = ResponseTableCursor.before(answer.lines().toList(), ',', "status", "check_status");
         assertThat(server.next()).isTrue();
         return server.text("status") + " " + server.text("check_status");
     }

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
 import org.bolabaden.outrider.apply.render.check.MissingPrograms;
 import org.bolabaden.outrider.apply.render.check.ValidateCommand;
 import org.bolabaden.outrider.apply.render.check.ValidateResult;
@@ -50,7 +50,7 @@ class CommandsKeepSecretsTest {
                 template(List.of("sh", "-c", "echo line 2 is wrong; cat $OUTRIDER_CANDIDATE; exit 3"), List.of());
 
         ValidateResult verdict = new ValidateCommand(commands, Duration.ofSeconds(30))
-                .begin(new Candidate(template, file, TEXT))
+                .begin(new CandidateConfigFile(template, file, TEXT))
                 .join();
 
         assertThat(verdict)
@@ -65,16 +65,16 @@ class CommandsKeepSecretsTest {
     void aReloadCommandIsToldWithoutWhatItCallsASecret() {
         Template template = template(List.of(), List.of("sh", "-c", "echo 'no: token=swordfish'; exit 1"));
 
-        Reload.Outcome outcome = new CommandReload(commands, Duration.ofSeconds(30)).reload(template);
+        ReloadStrategy.Outcome outcome = new ReloadCommandRunner(commands, Duration.ofSeconds(30)).reload(template);
 
-        assertThat(outcome).isEqualTo(new Reload.Outcome.Failed("the reload command sh ended with 1: no: token=…"));
+        assertThat(outcome).isEqualTo(new ReloadStrategy.Outcome.Failed("the reload command sh ended with 1: no: token=…"));
     }
 
     @Test
     void aCommandInOneWordIsNamedByItsProgram() {
         Template template = template(List.of(), List.of("reload-it --password swordfish"));
 
-        Reload.Outcome outcome = new CommandReload(commands, Duration.ofSeconds(30)).reload(template);
+        ReloadStrategy.Outcome outcome = new ReloadCommandRunner(commands, Duration.ofSeconds(30)).reload(template);
 
         assertThat(outcome.toString())
                 .contains("reload-it …", "cannot be started")

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.PoolRules;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.Drains;
@@ -27,7 +27,7 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
-import org.bolabaden.outrider.sidecar.ProxyOutputs;
+import org.bolabaden.outrider.sidecar.ProxyConfigUpdaterFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,7 +63,7 @@ class OutputStageTest {
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
         LiveRouterPlanner traefik = LiveRouterPlanner.asked(settings);
         stage = new OutputStage(
-                ProxyOutputs.outputs(
+                ProxyConfigUpdaterFactory.outputs(
                         settings,
                         Optional.empty(),
                         () -> stage.look(),
@@ -106,7 +106,7 @@ class OutputStageTest {
                         1,
                         PlanInput.judged(
                                 registry,
-                                PoolRules.DEFAULT,
+                                LoadBalancingSettings.DEFAULT,
                                 verdicts,
                                 Map.of(new ServiceName("redis"), offered),
                                 Drains.NONE,

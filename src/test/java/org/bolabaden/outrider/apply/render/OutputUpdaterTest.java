@@ -11,11 +11,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.files.HaproxyOutputCheck;
-import org.bolabaden.outrider.apply.haproxy.files.RenderingContext;
+import org.bolabaden.outrider.apply.haproxy.files.CompositeHaproxyConfigCheck;
+import org.bolabaden.outrider.apply.haproxy.files.HostTemplateContext;
 import org.bolabaden.outrider.apply.render.OutputStatus.State;
-import org.bolabaden.outrider.apply.render.check.Candidate;
-import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
@@ -55,7 +55,7 @@ class OutputUpdaterTest {
     @Test
     void traefiksFileIsWrittenBeforeHaproxysIsRendered() throws IOException {
         Path routers = node.directory.resolve("routers.yaml");
-        node.checks.put(ProxyKind.HAPROXY, new OutputCheck() {
+        node.checks.put(ProxyKind.HAPROXY, new RenderedConfigCheck() {
             @Override
             public TemplateModel complete(TemplateModel model, PreviousOutput earlier) {
                 assertThat(routers).exists();
@@ -63,7 +63,7 @@ class OutputUpdaterTest {
             }
 
             @Override
-            public List<String> problems(List<Candidate> candidates) {
+            public List<String> problems(List<CandidateConfigFile> candidates) {
                 return List.of();
             }
         });
@@ -265,9 +265,9 @@ class OutputUpdaterTest {
     void whatAUserWritesIntoHisPartIsCheckedAndMadeLive() throws IOException {
         node.checks.put(
                 ProxyKind.HAPROXY,
-                new HaproxyOutputCheck(
+                new CompositeHaproxyConfigCheck(
                         List.of(node.checks.get(ProxyKind.HAPROXY)),
-                        new RenderingContext(OptionalLong::empty, event -> {})));
+                        new HostTemplateContext(OptionalLong::empty, event -> {})));
         node.restart();
         Template template =
                 node.add(new Template("builtin:haproxy-tcp", node.directory.resolve("a.cfg"), List.of(), List.of()));
@@ -300,10 +300,10 @@ class OutputUpdaterTest {
         Files.writeString(template.output(), before.replace(old, text));
     }
 
-    private static OutputCheck losing(String section) {
-        return new OutputCheck() {
+    private static RenderedConfigCheck losing(String section) {
+        return new RenderedConfigCheck() {
             @Override
-            public List<String> problems(List<Candidate> candidates) {
+            public List<String> problems(List<CandidateConfigFile> candidates) {
                 return List.of();
             }
 
@@ -408,9 +408,9 @@ class OutputUpdaterTest {
         Files.writeString(checked.output(), "old\n");
         node.problems = List.of("c: wrong");
 
-        List<Preview> previews = node.preview();
+        List<RenderPreview> previews = node.preview();
 
-        assertThat(previews).extracting(Preview::template).containsExactly(good, bad, checked);
+        assertThat(previews).extracting(RenderPreview::template).containsExactly(good, bad, checked);
         assertThat(previews.get(0).text()).contains("backend redis\n weight 100\n");
         assertThat(previews.get(0).problems()).isEmpty();
         assertThat(previews.get(1).text()).isEmpty();

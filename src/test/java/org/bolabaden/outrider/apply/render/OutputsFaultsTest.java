@@ -9,7 +9,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import org.bolabaden.outrider.apply.render.OutputStatus.State;
-import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
 import org.bolabaden.outrider.apply.render.check.ValidateCommand;
 import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -226,7 +226,7 @@ class OutputsFaultsTest {
         node.apply();
 
         assertThat(node.checked).singleElement().satisfies(candidates -> {
-            assertThat(candidates).extracting(Candidate::template).containsExactly(user, builtin);
+            assertThat(candidates).extracting(CandidateConfigFile::template).containsExactly(user, builtin);
             assertThat(candidates.getLast().file()).isEqualTo(builtin.output());
         });
     }

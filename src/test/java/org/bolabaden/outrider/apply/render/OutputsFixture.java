@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.apply.render.check.Candidate;
-import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.apply.render.engine.RenderLimits;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
@@ -33,15 +33,15 @@ final class OutputsFixture {
     final Path stateDir;
     final List<Event> events = new ArrayList<>();
     final List<Template> reloaded = new ArrayList<>();
-    final List<List<Candidate>> checked = new ArrayList<>();
+    final List<List<CandidateConfigFile>> checked = new ArrayList<>();
     final List<Template> templates = new ArrayList<>();
-    final Map<ProxyKind, OutputCheck> checks = new EnumMap<>(ProxyKind.class);
+    final Map<ProxyKind, RenderedConfigCheck> checks = new EnumMap<>(ProxyKind.class);
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    Reload.Outcome outcome = new Reload.Outcome.Live(Duration.ofMillis(7));
+    ReloadStrategy.Outcome outcome = new ReloadStrategy.Outcome.Live(Duration.ofMillis(7));
     boolean crash;
     boolean carriesStates;
     List<String> missing = List.of();
-    private final Reload haproxy = new Reload() {
+    private final ReloadStrategy haproxy = new ReloadStrategy() {
         @Override
         public Outcome reload(Template template) {
             return OutputsFixture.this.reload(template);
@@ -75,7 +75,7 @@ final class OutputsFixture {
         restart();
     }
 
-    private List<String> check(List<Candidate> candidates) {
+    private List<String> check(List<CandidateConfigFile> candidates) {
         checked.add(candidates);
         return problems;
     }
@@ -97,7 +97,7 @@ final class OutputsFixture {
                 limit);
     }
 
-    private Reload.Outcome reload(Template template) {
+    private ReloadStrategy.Outcome reload(Template template) {
         reloaded.add(template);
         if (crash) {
             throw new IllegalStateException("crashed");
@@ -143,7 +143,7 @@ final class OutputsFixture {
                 .getFirst();
     }
 
-    List<Preview> preview() {
+    List<RenderPreview> preview() {
         return outputs.preview(templates, template -> model);
     }
 

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.bolabaden.outrider.apply.render.OutputStatus.State;
-import org.bolabaden.outrider.apply.render.Reload.Outcome;
+import org.bolabaden.outrider.apply.render.ReloadStrategy.Outcome;
 import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -367,7 +367,7 @@ class OutputsReloadTest {
                 List.of(),
                 List.of("sh", "-c", "echo \"$OUTRIDER_OUTPUT\" >&2; exit 3"));
 
-        assertThat(new CommandReload(new ProcessRunner(), Duration.ofSeconds(5)).reload(template))
+        assertThat(new ReloadCommandRunner(new ProcessRunner(), Duration.ofSeconds(5)).reload(template))
                 .isEqualTo(new Outcome.Failed("the reload command sh ended with 3: " + template.output()));
     }
 

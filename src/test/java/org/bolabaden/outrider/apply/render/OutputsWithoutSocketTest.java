@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.PoolRules;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.Drains;
@@ -77,7 +77,7 @@ class OutputsWithoutSocketTest {
                 Map.of(chosen.service(), new Primary.Offered(chosen, Instant.EPOCH, Optional.empty(), "test"));
         Plan plan = Planner.plan(
                         1,
-                        PlanInput.judged(registry, PoolRules.DEFAULT, verdicts, primaries, Drains.NONE, Instant.EPOCH))
+                        PlanInput.judged(registry, LoadBalancingSettings.DEFAULT, verdicts, primaries, Drains.NONE, Instant.EPOCH))
                 .plan();
         node.model = TemplateModelBuilder.of("1", registry.version(), files.settings(), plan, true);
     }
@@ -134,13 +134,13 @@ class OutputsWithoutSocketTest {
     @Test
     void afterAFailedReloadTheFileKeepsTheNewPrimaryAndIsTriedAgain() throws Exception {
         node.later(Duration.ofMinutes(1));
-        node.outcome = new Reload.Outcome.Failed("haproxy.service is not active");
+        node.outcome = new ReloadStrategy.Outcome.Failed("haproxy.service is not active");
         plan("node2", "node1:2, node2:2", "");
 
         assertThat(node.apply().state()).isEqualTo(OutputStatus.State.PENDING);
         assertThat(template.output()).content().startsWith("redis: node2");
 
-        node.outcome = new Reload.Outcome.Live(Duration.ZERO);
+        node.outcome = new ReloadStrategy.Outcome.Live(Duration.ZERO);
         assertThat(reloadsAfter(10)).isEqualTo(2);
         assertThat(node.apply().state()).isEqualTo(OutputStatus.State.LIVE);
     }

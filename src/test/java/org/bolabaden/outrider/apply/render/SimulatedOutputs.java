@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
-import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.apply.render.engine.RenderLimits;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.store.OutputStore;
@@ -27,8 +27,8 @@ public final class SimulatedOutputs {
     /** Outputs whose memory is in that directory. */
     public static OutputUpdater of(
             Path memory,
-            Map<ProxyKind, OutputCheck> checks,
-            Map<ProxyKind, Reload> reloads,
+            Map<ProxyKind, RenderedConfigCheck> checks,
+            Map<ProxyKind, ReloadStrategy> reloads,
             ProcessRunner commands,
             EventSink events,
             InstantSource clock) {

@@ -159,10 +159,10 @@ class BesideRoutersTest {
         assertThat(traefik.logged("error")).isEmpty();
     }
 
-    private static ForeignConfiguration existing(TraefikProcess traefik) throws IOException {
+    private static UserTraefikConfiguration existing(TraefikProcess traefik) throws IOException {
         TraefikApi api = TraefikApi.at(traefik.metrics().resolve("/"));
         TraefikConfig running = new TraefikApiListReader().read(api, api.overview(), List.of());
-        return ForeignConfiguration.of(
+        return UserTraefikConfiguration.of(
                 new TraefikSnapshot(TraefikConfig.EMPTY, Optional.of(running), api.version()),
                 NodeSettings.Traefik.DEFAULT);
     }

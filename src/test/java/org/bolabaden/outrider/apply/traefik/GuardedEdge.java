@@ -19,7 +19,7 @@ import org.bolabaden.outrider.fleet.traefik.TraefikApiListReader;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
 import org.bolabaden.outrider.fleet.traefik.WebBackend;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
 /** A real Traefik for HTTP and HTTPS with routers of the user's, and the file that Outrider renders beside them for a services.yaml. */
@@ -77,14 +77,14 @@ final class GuardedEdge implements AutoCloseable {
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
         NodeSettings settings = files.settings();
         TraefikApi api = TraefikApi.at(traefik.metrics().resolve("/"));
-        TraefikConfig provided = FileAdapter.read("theirs.yaml", usersFile);
+        TraefikConfig provided = FileConfigParser.read("theirs.yaml", usersFile);
         TraefikConfig running =
                 new TraefikApiListReader().read(api, api.overview(), List.of()).withTlsOptionsOf(provided);
         TraefikSnapshot snapshot = new TraefikSnapshot(
                 provided, Optional.of(running), api.version().filter(any -> knowsRelease));
         Renderings renderings = Renderings.on("node1")
                 .entryPoints("", "websecure", "")
-                .beside(ForeignConfiguration.of(snapshot, settings.traefik()));
+                .beside(UserTraefikConfiguration.of(snapshot, settings.traefik()));
         for (Service service : files.registry(settings).services().values()) {
             renderings.with(service);
         }

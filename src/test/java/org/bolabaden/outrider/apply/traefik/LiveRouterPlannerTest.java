@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.apply.render.model.TraefikRouters;
+import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
@@ -53,14 +53,14 @@ class LiveRouterPlannerTest {
         return new ConfigurationDirectory(directory, Map.of()).settings();
     }
 
-    private static TraefikRouters routers(LiveRouterPlanner running, NodeSettings settings) {
+    private static TraefikRouterPlan routers(LiveRouterPlanner running, NodeSettings settings) {
         return running.routers(
                 settings,
                 "v1",
                 List.of(Renderings.service("app.example.org").local(80).build()));
     }
 
-    private static boolean isOpen(TraefikRouters routers) {
+    private static boolean isOpen(TraefikRouterPlan routers) {
         return routers.services().get(new ServiceName("app.example.org")).open();
     }
 
@@ -146,7 +146,7 @@ class LiveRouterPlannerTest {
         assertThat(routers(LiveRouterPlanner.asked(settings), settings)
                         .services()
                         .values())
-                .extracting(TraefikRouters.OfService::tlsOptions)
+                .extracting(TraefikRouterPlan.OfService::tlsOptions)
                 .containsExactly("staff@file");
     }
 
@@ -155,7 +155,7 @@ class LiveRouterPlannerTest {
         SavedTraefikState memory = new SavedTraefikState(
                 Optional.of(new TraefikVersion(3, 3, 7)),
                 Optional.of(true),
-                List.of(ForeignRouter.of("app@docker", "Host(`app.example.org`)", List.of("auth@docker"), false, 0)
+                List.of(UserDefinedRouter.of("app@docker", "Host(`app.example.org`)", List.of("auth@docker"), false, 0)
                         .away()),
                 Optional.of("staff@file"),
                 List.of(new EntryPointTls(

@@ -7,14 +7,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.CachePolicy;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
-import org.bolabaden.outrider.fleet.traefik.model.HostHidingRuleRewriter;
+import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
@@ -46,7 +46,7 @@ class NamedHostsTest {
                 .with(Renderings.service(APP)
                         .cache(CachePolicy.Scope.STATIC, Duration.ofMinutes(1))
                         .local(80))
-                .beside(ForeignConfiguration.of(
+                .beside(UserTraefikConfiguration.of(
                         api, TraefikVersion.parse(release), NodeSettings.Traefik.DEFAULT, true));
     }
 
@@ -61,7 +61,7 @@ class NamedHostsTest {
         NodeSettings.Template template =
                 new NodeSettings.Template("builtin:traefik-http", Path.of("nowhere", "out.yaml"), List.of(), List.of());
         assertThat(new DynamicConfigurationCheck()
-                        .problems(List.of(new Candidate(template, Path.of("nowhere", ".x"), text))))
+                        .problems(List.of(new CandidateConfigFile(template, Path.of("nowhere", ".x"), text))))
                 .as(text)
                 .isEmpty();
         return Configs.file(text).http().routers();
@@ -69,7 +69,7 @@ class NamedHostsTest {
 
     private static Stream<String> named(Renderings renderings) {
         return routers(renderings).values().stream()
-                .flatMap(router -> HostHidingRuleRewriter.in(router.ruleText()).stream())
+                .flatMap(router -> HostToRegexpRewriter.in(router.ruleText()).stream())
                 .distinct();
     }
 
@@ -125,7 +125,7 @@ class NamedHostsTest {
 
         for (String host : List.of(FAR, APP, DIRECT)) {
             assertThat(newer.text()).contains("Host(`" + host + ".`)").doesNotContain("Host(`" + host + "`)");
-            assertThat(HostHidingRuleRewriter.hasRuleFor(host, newer.text())).isTrue();
+            assertThat(HostToRegexpRewriter.hasRuleFor(host, newer.text())).isTrue();
             assertThat(older.text()).doesNotContain(host + ".`");
         }
         Map<String, Router> byName = routers(older);
@@ -156,7 +156,7 @@ class NamedHostsTest {
 
     @Test
     void aHostThatARuleOnlyLeavesOutGetsNoDot() {
-        assertThat(HostHidingRuleRewriter.withFinalDots(
+        assertThat(HostToRegexpRewriter.withFinalDots(
                         "Host(`a.org`) && !((Host(`A.org`) || Host(`b.org`)) && Path(`/x`))"))
                 .isEqualTo("Host(`a.org.`) && !((Host(`a.org.`) || HostRegexp(`^b[.]org[.]?$`)) && Path(`/x`))");
     }
@@ -169,6 +169,6 @@ class NamedHostsTest {
         return tls.at("domains").exists()
                 ? tls.at("domains").items().stream()
                         .map(domain -> domain.at("main").text())
-                : HostHidingRuleRewriter.in(router.ruleText()).stream();
+                : HostToRegexpRewriter.in(router.ruleText()).stream();
     }
 }

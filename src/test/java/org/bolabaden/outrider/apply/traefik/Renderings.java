@@ -13,17 +13,17 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.apply.render.model.TraefikRouters;
+import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Balance;
+import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.CachePolicy;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
-import org.bolabaden.outrider.config.registry.checks.StatusRanges;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
@@ -49,7 +49,7 @@ public final class Renderings {
     private Predicate<Backend> passedOver = backend -> false;
     private Predicate<Backend> held = backend -> false;
     private NodeSettings.Traefik traefik = NodeSettings.Traefik.DEFAULT;
-    private Optional<ForeignConfiguration> around = Optional.empty();
+    private Optional<UserTraefikConfiguration> around = Optional.empty();
     private NodeForwardingConfig forwarding = NodeForwardingConfig.NONE;
 
     private Renderings(String node) {
@@ -93,7 +93,7 @@ public final class Renderings {
     public Renderings sharing(String site, String edge) {
         URI url = URI.create(edge);
         NodeForwardingConfig.Target own =
-                new NodeForwardingConfig.Target(new NodeName(node), EdgeScheme.HTTPS, url, Endpoint.of(url));
+                new NodeForwardingConfig.Target(new NodeName(node), EntryPointScheme.HTTPS, url, Endpoint.of(url));
         forwarding = NodeForwardingConfig.NONE.withWaysBack(Map.of(new ServiceName(site), List.of(own)));
         return this;
     }
@@ -140,7 +140,7 @@ public final class Renderings {
     }
 
     /** Sets the routers that Traefik already has, and the middlewares for all services. */
-    Renderings beside(ForeignConfiguration others, String... middlewares) {
+    Renderings beside(UserTraefikConfiguration others, String... middlewares) {
         around = Optional.of(others);
         traefik = new NodeSettings.Traefik(
                 traefik.httpEntryPoint(),
@@ -188,9 +188,9 @@ public final class Renderings {
                         Map.of(),
                         false,
                         new PoolOptions(!forwarding.waysBack().isEmpty(), false, false, false, false, false, false))));
-        TraefikRouters routers = around.map(others -> RouterPlanner.decide(services, traefik, others, List.of())
+        TraefikRouterPlan routers = around.map(others -> RouterPlanner.decide(services, traefik, others, List.of())
                         .routers())
-                .orElse(TraefikRouters.ALONE);
+                .orElse(TraefikRouterPlan.ALONE);
         try {
             return new Renderer()
                     .render(
@@ -233,7 +233,7 @@ public final class Renderings {
         private final ServiceName name;
         private final List<Backend> backends = new ArrayList<>();
         private List<String> aliases = List.of();
-        private Balance balance = Balance.ROUNDROBIN;
+        private BalanceAlgorithm balance = BalanceAlgorithm.ROUNDROBIN;
         private Optional<CachePolicy> cache = Optional.empty();
         private UpstreamTls tls = UpstreamTls.DEFAULT;
         private Optional<List<String>> middlewares = Optional.empty();
@@ -247,7 +247,7 @@ public final class Renderings {
             return new Check.Http(
                     new Check.Common(schedule()),
                     new Check.Http.Request("GET", path, Optional.empty(), Map.of()),
-                    Check.Http.Expectation.of(StatusRanges.DEFAULT, Optional.empty()),
+                    Check.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.empty()),
                     Optional.empty(),
                     HttpVersion.HTTP_1_1);
         }
@@ -261,7 +261,7 @@ public final class Renderings {
             return this;
         }
 
-        public ServiceBuilder balance(Balance other) {
+        public ServiceBuilder balance(BalanceAlgorithm other) {
             balance = other;
             return this;
         }
@@ -327,7 +327,7 @@ public final class Renderings {
         public Service build() {
             return new Service(
                     name,
-                    Section.HTTP,
+                    ServicesYamlSection.HTTP,
                     aliases,
                     OptionalInt.empty(),
                     balance,

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.render.model.TraefikRouters.OfService;
+import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan.OfService;
 import org.bolabaden.outrider.apply.traefik.Renderings.ServiceBuilder;
 import org.bolabaden.outrider.apply.traefik.RouterPlanner.Decision;
 import org.bolabaden.outrider.apply.traefik.RouterPlanner.Note;
@@ -31,15 +31,15 @@ class RouterPlannerTest {
             - {name: https@docker, redirectScheme: {}}
             """).http().middlewares();
 
-    private static ForeignRouter router(String rule, String... middlewares) {
-        return ForeignRouter.of("theirs@docker", rule, List.of(middlewares), false, 0);
+    private static UserDefinedRouter router(String rule, String... middlewares) {
+        return UserDefinedRouter.of("theirs@docker", rule, List.of(middlewares), false, 0);
     }
 
-    private static Decision decide(ServiceBuilder service, List<ForeignRouter> before, ForeignRouter... others) {
+    private static Decision decide(ServiceBuilder service, List<UserDefinedRouter> before, UserDefinedRouter... others) {
         return RouterPlanner.decide(
                 List.of(service.build()),
                 NodeSettings.Traefik.DEFAULT,
-                new ForeignConfiguration(
+                new UserTraefikConfiguration(
                         Optional.empty(),
                         Optional.empty(),
                         List.of(others),
@@ -50,7 +50,7 @@ class RouterPlannerTest {
                 before);
     }
 
-    private static Decision decide(ForeignRouter... others) {
+    private static Decision decide(UserDefinedRouter... others) {
         return decide(app(), List.of(), others);
     }
 
@@ -105,7 +105,7 @@ class RouterPlannerTest {
 
     @Test
     void aLoginStaysWhenItsRouterGoesWithItsContainer() {
-        List<ForeignRouter> before =
+        List<UserDefinedRouter> before =
                 decide(router("Host(`app.example.org`)", "auth@docker")).remembered();
 
         assertThat(routers(decide(app(), before)).open()).isFalse();
@@ -142,7 +142,7 @@ class RouterPlannerTest {
 
     @Test
     void aRouterForAllHostsOfADomainComesFirstToo() {
-        Decision decision = decide(ForeignRouter.of(
+        Decision decision = decide(UserDefinedRouter.of(
                 "tenants@file", "HostRegexp(`^[a-z]+\\.example\\.org$`)", List.of("zip@file"), false, 20));
 
         assertThat(routers(decision).open()).isTrue();
@@ -152,7 +152,7 @@ class RouterPlannerTest {
     @Test
     void aPageForHostsThatNobodyServesLeavesUsOursButNotTheLastWord() {
         Decision decision =
-                decide(ForeignRouter.of("errors@docker", "HostRegexp(`.+`)", List.of("zip@file"), false, 1));
+                decide(UserDefinedRouter.of("errors@docker", "HostRegexp(`.+`)", List.of("zip@file"), false, 1));
 
         assertThat(routers(decision)).isEqualTo(new OfService(true, true, true, 0, List.of(), List.of()));
         assertThat(decision.routers().catchAll()).isFalse();
@@ -171,7 +171,7 @@ class RouterPlannerTest {
             Host(`*.example.org`);                          1
             """)
     void outriderWritesNoCatchAllBesideTheUsersHoweverThatIsWritten(String rule, int priority) {
-        Decision decision = decide(ForeignRouter.of("rest@file", rule, List.of(), false, priority));
+        Decision decision = decide(UserDefinedRouter.of("rest@file", rule, List.of(), false, priority));
 
         assertThat(decision.routers().catchAll()).isFalse();
     }
@@ -184,7 +184,7 @@ class RouterPlannerTest {
             Host(`other.example.org`);                      1
             """)
     void aRouterForSomeRequestsIsNoCatchAll(String rule, int priority) {
-        Decision decision = decide(ForeignRouter.of("some@file", rule, List.of(), false, priority));
+        Decision decision = decide(UserDefinedRouter.of("some@file", rule, List.of(), false, priority));
 
         assertThat(decision.routers().catchAll()).isTrue();
     }
@@ -219,7 +219,7 @@ class RouterPlannerTest {
 
     @Test
     void clientCertificatesAreNotLostToASecondRouter() {
-        ForeignRouter mutual = ForeignRouter.of("theirs@file", "Host(`app.example.org`)", List.of(), true, 0);
+        UserDefinedRouter mutual = UserDefinedRouter.of("theirs@file", "Host(`app.example.org`)", List.of(), true, 0);
 
         assertThat(routers(decide(app().middlewares("auth@file"), List.of(), mutual))
                         .open())

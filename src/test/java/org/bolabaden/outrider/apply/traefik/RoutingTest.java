@@ -12,13 +12,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
 import org.bolabaden.outrider.apply.traefik.Renderings.ServiceBuilder;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.CachePolicy;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
-import org.bolabaden.outrider.config.registry.checks.StatusRanges;
+import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.fleet.traefik.Asking;
 import org.bolabaden.outrider.fleet.traefik.Asking.Answer;
@@ -79,7 +79,7 @@ class RoutingTest {
     private static void write(TraefikProcess traefik, String text) {
         Template template =
                 new Template("builtin:traefik-http", traefik.provided().resolve("out.yaml"), List.of(), List.of());
-        assertThat(new DynamicConfigurationCheck().problems(List.of(new Candidate(template, template.output(), text))))
+        assertThat(new DynamicConfigurationCheck().problems(List.of(new CandidateConfigFile(template, template.output(), text))))
                 .isEmpty();
         String marker = "m" + System.nanoTime();
         traefik.write("out.yaml", text);
@@ -272,7 +272,7 @@ class RoutingTest {
         Check check = new Check.Http(
                 new Check.Common(ServiceBuilder.schedule()),
                 new Check.Http.Request("HEAD", path, Optional.of("health.example.org"), Map.of()),
-                Check.Http.Expectation.of(StatusRanges.parse("404"), Optional.empty()),
+                Check.Http.Expectation.of(HttpStatusRanges.parse("404"), Optional.empty()),
                 Optional.empty(),
                 HttpVersion.HTTP_1_1);
         local.health(404);
@@ -308,7 +308,7 @@ class RoutingTest {
         Template template =
                 new Template("builtin:traefik-http", traefik.provided().resolve("out.yaml"), List.of(), List.of());
 
-        assertThat(new DynamicConfigurationCheck().problems(List.of(new Candidate(template, template.output(), bad))))
+        assertThat(new DynamicConfigurationCheck().problems(List.of(new CandidateConfigFile(template, template.output(), bad))))
                 .first()
                 .asString()
                 .contains("unknown key 'healthChek'");

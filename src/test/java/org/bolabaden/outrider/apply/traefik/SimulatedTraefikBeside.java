@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.traefik;
 import java.util.Collection;
 import java.util.List;
 import org.bolabaden.outrider.apply.render.model.LocalTraefikModel;
-import org.bolabaden.outrider.apply.render.model.TraefikRouters;
+import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
@@ -11,16 +11,16 @@ import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
 /** Plans Outrider's routers as {@link LiveRouterPlanner} does, from snapshots that the simulation hands over. */
 public final class SimulatedTraefikBeside implements LocalTraefikModel {
 
-    private ForeignConfiguration around = ForeignConfiguration.UNKNOWN;
-    private List<ForeignRouter> guards = List.of();
+    private UserTraefikConfiguration around = UserTraefikConfiguration.UNKNOWN;
+    private List<UserDefinedRouter> guards = List.of();
 
     /** Takes a reading of Traefik. */
     public void take(TraefikSnapshot snapshot, NodeSettings settings) {
-        around = ForeignConfiguration.of(snapshot, settings.traefik());
+        around = UserTraefikConfiguration.of(snapshot, settings.traefik());
     }
 
     @Override
-    public TraefikRouters routers(NodeSettings configured, String registry, Collection<Service> services) {
+    public TraefikRouterPlan routers(NodeSettings configured, String registry, Collection<Service> services) {
         RouterPlanner.Decision decision = RouterPlanner.decide(services, configured.traefik(), around, guards);
         guards = decision.remembered();
         return decision.routers();

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
-import org.bolabaden.outrider.config.registry.checks.StatusRanges;
+import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -75,7 +75,7 @@ class TraefiksOwnCheckTest {
                         .check(new Check.Http(
                                 new Check.Common(Renderings.ServiceBuilder.schedule()),
                                 new Check.Http.Request("GET", "/", Optional.of("health.example.org"), Map.of()),
-                                Check.Http.Expectation.of(StatusRanges.DEFAULT, Optional.empty()),
+                                Check.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.empty()),
                                 Optional.empty(),
                                 HttpVersion.HTTP_1_1))
                         .edge("https://app.node2.example.org"))

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.render.model.TraefikRouters.OfService;
+import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan.OfService;
 import org.bolabaden.outrider.apply.traefik.RouterPlanner.Decision;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
@@ -30,7 +30,7 @@ class UnknownMeansClosedTest {
             List.of());
 
     private static Decision decide(TraefikConfig files, Optional<TraefikConfig> api) {
-        ForeignConfiguration existing = ForeignConfiguration.of(
+        UserTraefikConfiguration existing = UserTraefikConfiguration.of(
                 new TraefikSnapshot(files, api.map(one -> one.withTlsOptionsOf(files)), Optional.empty()), SETTINGS);
         return RouterPlanner.decide(
                 List.of(Renderings.service("app.example.org").local(80).build()), SETTINGS, existing, List.of());

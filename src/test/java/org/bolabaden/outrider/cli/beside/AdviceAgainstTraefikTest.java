@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,8 +76,8 @@ class AdviceAgainstTraefikTest {
         String lines =
                 String.join("\n", described(flag).file("/traefik.yml", own).lines());
         JsonNode merged = new ObjectMapper()
-                .readerForUpdating(FileAdapter.yaml(own).node())
-                .readValue(FileAdapter.yaml(lines).node());
+                .readerForUpdating(FileConfigParser.yaml(own).node())
+                .readValue(FileConfigParser.yaml(lines).node());
         Files.writeString(directory.resolve("traefik.yml"), merged.toString());
 
         assertTrusts("forAll", List.of(flag), List.of());

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.docker.ContainerFile;
+import org.bolabaden.outrider.fleet.docker.FileInContainer;
 
 /** A container of the official image as {@code docker inspect} shows it, started by Compose in a bridge network. */
 final class DescribedTraefik {
@@ -19,7 +19,7 @@ final class DescribedTraefik {
     static final List<String> NODES = List.of("10.8.0.1", "10.8.0.2");
 
     private final ObjectNode inspected = JsonNodeFactory.instance.objectNode();
-    private final Map<Path, ContainerFile> files = new HashMap<>();
+    private final Map<Path, FileInContainer> files = new HashMap<>();
     private final Path spare = Path.of("/etc/bolabaden/routes");
     private Optional<String> subnet = Optional.empty();
 
@@ -32,7 +32,7 @@ final class DescribedTraefik {
         inspected.withObject("/NetworkSettings/Networks/stack_default").put("Gateway", "10.70.0.1");
         image("traefik:v3.7.20").network("stack_default");
         label("com.docker.compose.project", "stack").label("com.docker.compose.service", "proxy");
-        label(RequiredChangesText.COMPOSE_FILES, "/srv/stack/compose.yaml");
+        label(RequiredTraefikChangesText.COMPOSE_FILES, "/srv/stack/compose.yaml");
     }
 
     DescribedTraefik named(String name) {
@@ -98,7 +98,7 @@ final class DescribedTraefik {
     }
 
     DescribedTraefik file(String path, String text, Instant changed) {
-        files.put(Path.of(path), new ContainerFile(text, changed));
+        files.put(Path.of(path), new FileInContainer(text, changed));
         return this;
     }
 

@@ -29,7 +29,7 @@ class ReplacedContainersTest {
                 Optional.empty());
         ReplacedContainers replaced = new ReplacedContainers(
                 Optional.empty(),
-                new RedeployTarget(router, List.of(), List.of(router), List.of()),
+                new RedeployAffectedBackends(router, List.of(), List.of(router), List.of()),
                 List.of("shop", "docker", "compose", "up", "web"));
 
         assertThat(replaced.includes(web)).isEqualTo(meant);

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
-import org.bolabaden.outrider.config.registry.HostClaim;
+import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 
@@ -54,7 +54,7 @@ record HaproxyComments(ImportedRegistry imported) {
         List<Service> streams = imported.registry().services().values().stream()
                 .filter(service -> service.port().isPresent())
                 .toList();
-        return HostClaim.find(streams, name)
+        return HostPathRoute.find(streams, name)
                 .or(() -> streams.stream()
                         .filter(service -> service.hosts().isEmpty())
                         .findFirst());

@@ -10,12 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
-import org.bolabaden.outrider.cli.importing.traefik.RunningRouters;
+import org.bolabaden.outrider.cli.importing.traefik.RunningTraefikConfig;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
-import org.bolabaden.outrider.fleet.docker.compose.ComposeProgram;
+import org.bolabaden.outrider.fleet.docker.compose.ComposeConfigRunner;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,8 +27,8 @@ public class ImportSourcesTest {
 
     public static String imported(Path name, byte[] bytes) throws ConfigurationException {
         return ServicesYamlWriter.of(
-                new Import("node1", RunningRouters.NONE)
-                        .ofFiles(List.of(SourceFile.of(name, bytes)), Map.of(), ComposeProgram.NONE),
+                new ServiceImporter("node1", RunningTraefikConfig.NONE)
+                        .ofFiles(List.of(SourceFile.of(name, bytes)), Map.of(), ComposeConfigRunner.NONE),
                 Registry.EMPTY);
     }
 
@@ -44,7 +44,7 @@ public class ImportSourcesTest {
         assertThat(ConfigurationDirectory.ofFile(Files.writeString(directory.resolve("services.yaml"), text), Map.of())
                         .lint())
                 .isEmpty();
-        assertThat(Import.heading(List.of(SourceFile.of(file, Files.readAllBytes(file))))
+        assertThat(ServiceImporter.heading(List.of(SourceFile.of(file, Files.readAllBytes(file))))
                         .contains("outrider run --haproxy"))
                 .as("points to the sidecar without a file")
                 .isEqualTo(name.equals("haproxy.cfg"));

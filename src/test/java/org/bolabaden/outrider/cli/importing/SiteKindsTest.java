@@ -15,13 +15,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.apply.render.model.TraefikRouters;
+import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
 import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.PoolRules;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.Plan;
@@ -104,13 +104,13 @@ class SiteKindsTest {
         BackendVerdict up = new BackendVerdict(BackendVerdict.Status.UP, Instant.EPOCH, "test", Optional.empty());
         PlanInput input = PlanInput.judged(
                 registry,
-                PoolRules.DEFAULT,
+                LoadBalancingSettings.DEFAULT,
                 registry.backends().stream().collect(Collectors.toMap(Backend::id, backend -> up)),
                 Map.of(),
                 Drains.NONE,
                 Instant.EPOCH);
         Plan plan = Planner.plan(1, input).plan();
-        TraefikRouters routers = LiveRouterPlanner.asked(settings)
+        TraefikRouterPlan routers = LiveRouterPlanner.asked(settings)
                 .routers(settings, "v", registry.services().values());
         return new Renderer()
                 .render(

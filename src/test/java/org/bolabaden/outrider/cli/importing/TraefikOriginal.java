@@ -16,12 +16,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
-import org.bolabaden.outrider.cli.importing.traefik.RunningRouters;
+import org.bolabaden.outrider.cli.importing.traefik.RunningTraefikConfig;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.endtoend.rig.LoopbackNetwork;
-import org.bolabaden.outrider.fleet.docker.compose.ComposeProgram;
+import org.bolabaden.outrider.fleet.docker.compose.ComposeConfigRunner;
 
 /**
  * The files of a user who runs Traefik. They are read here without the import's code.
@@ -48,8 +48,8 @@ public record TraefikOriginal(String name, Map<String, String> files) {
         files.forEach((file, text) ->
                 sources.add(SourceFile.of(Path.of("/original", file), text.getBytes(StandardCharsets.UTF_8))));
         return ServicesYamlWriter.of(
-                new Import(LoopbackNetwork.ADDRESS, RunningRouters.NONE)
-                        .ofFiles(sources, Map.of(), ComposeProgram.NONE),
+                new ServiceImporter(LoopbackNetwork.ADDRESS, RunningTraefikConfig.NONE)
+                        .ofFiles(sources, Map.of(), ComposeConfigRunner.NONE),
                 Registry.EMPTY);
     }
 

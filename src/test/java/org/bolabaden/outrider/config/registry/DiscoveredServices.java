@@ -12,14 +12,14 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /** Builds a service that containers' labels gave to the Traefik of some nodes, with good defaults. */
 public final class DiscoveredServices {
@@ -35,11 +35,11 @@ public final class DiscoveredServices {
     private boolean http2;
     private boolean sticky;
     private boolean ownerOnly;
-    private EntryPointForwarding.HopKind hopKind = EntryPointForwarding.HopKind.HEADERS;
+    private RouteForwardingPlan.HopKind hopKind = RouteForwardingPlan.HopKind.HEADERS;
     private List<String> allowed = List.of();
     private ReplicaMode copies = ReplicaMode.UNSAID;
     private GuardMiddlewareKind guard = GuardMiddlewareKind.NONE;
-    private Balance balance = Balance.ROUNDROBIN;
+    private BalanceAlgorithm balance = BalanceAlgorithm.ROUNDROBIN;
 
     private record Node(String name, boolean local, String edge) {}
 
@@ -112,7 +112,7 @@ public final class DiscoveredServices {
         return this;
     }
 
-    public DiscoveredServices balance(Balance other) {
+    public DiscoveredServices balance(BalanceAlgorithm other) {
         balance = other;
         return this;
     }
@@ -128,12 +128,12 @@ public final class DiscoveredServices {
         return this;
     }
 
-    public DiscoveredServices by(EntryPointForwarding.HopKind other) {
+    public DiscoveredServices by(RouteForwardingPlan.HopKind other) {
         hopKind = other;
         return this;
     }
 
-    private EntryPointForwarding variant(EdgeScheme scheme, List<Backend> backends) {
+    private RouteForwardingPlan variant(EntryPointScheme scheme, List<Backend> backends) {
         boolean here = nodes.stream().anyMatch(Node::local);
         ClientIpRequirements terms = new ClientIpRequirements(allowed, ownerOnly, false);
         Map<NodeName, URI> edges = new LinkedHashMap<>();
@@ -141,17 +141,17 @@ public final class DiscoveredServices {
                 .filter(backend -> !backend.local())
                 .forEach(backend -> edges.put(
                         backend.node(),
-                        scheme == EdgeScheme.HTTPS
+                        scheme == EntryPointScheme.HTTPS
                                 ? backend.url().orElseThrow()
                                 : URI.create("http://" + backend.address())));
-        return new EntryPointForwarding(
+        return new RouteForwardingPlan(
                 scheme,
                 priority,
                 here ? OptionalInt.of(priority + 2) : OptionalInt.empty(),
                 List.of(),
                 Optional.empty(),
                 terms,
-                Optional.of(new EntryPointForwarding.Guard(priority + 2, terms, List.of()))
+                Optional.of(new RouteForwardingPlan.Guard(priority + 2, terms, List.of()))
                         .filter(_ -> here && terms.matter()),
                 edges,
                 hopKind);
@@ -166,8 +166,8 @@ public final class DiscoveredServices {
     public Service build() {
         ServiceName name = new ServiceName(host);
         List<Backend> backends = nodes.stream()
-                .map(node -> EdgeBackend.of(
-                        new EdgeBackend.Asked(
+                .map(node -> NodeTraefikBackend.of(
+                        new NodeTraefikBackend.Asked(
                                 name,
                                 host,
                                 Optional.of(path),
@@ -183,14 +183,14 @@ public final class DiscoveredServices {
                         ca,
                         TestBackends.SCHEDULE))
                 .toList();
-        List<EntryPointForwarding> variants = Stream.of(EdgeScheme.values())
-                .filter(scheme -> scheme == EdgeScheme.HTTPS ? secure : plain)
+        List<RouteForwardingPlan> variants = Stream.of(EntryPointScheme.values())
+                .filter(scheme -> scheme == EntryPointScheme.HTTPS ? secure : plain)
                 .map(scheme -> variant(scheme, backends))
                 .toList();
         DiscoveredRoute route = new DiscoveredRoute(
                 "app",
                 rule,
-                new ClaimedHost(host),
+                new HostNameOrWildcard(host),
                 host,
                 path,
                 guard,
@@ -204,7 +204,7 @@ public final class DiscoveredServices {
                 Optional.empty());
         return new Service(
                 name,
-                Section.HTTP,
+                ServicesYamlSection.HTTP,
                 List.of(),
                 OptionalInt.empty(),
                 balance,

@@ -50,10 +50,10 @@ public final class TestBackends {
     public static Service service(List<Backend> backends) {
         return new Service(
                 backends.getFirst().id().service(),
-                Section.TCP,
+                ServicesYamlSection.TCP,
                 List.of(),
                 OptionalInt.of(6379),
-                Balance.ROUNDROBIN,
+                BalanceAlgorithm.ROUNDROBIN,
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.fleet.discovery.offers.EntryPointSummary;
-import org.bolabaden.outrider.fleet.discovery.own.OwnEntryPoints;
+import org.bolabaden.outrider.fleet.discovery.own.LocalEntryPointSummarizer;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -32,8 +32,8 @@ class EntryPointDriftTest {
             """;
 
     private static EntryPointSummary summary(String yaml) {
-        TraefikConfigTree listed = FileAdapter.yaml(yaml).at("entryPoints");
-        TraefikConfig files = FileAdapter.of(FileAdapter.yaml(yaml), FileAdapter.PROVIDER);
+        TraefikConfigTree listed = FileConfigParser.yaml(yaml).at("entryPoints");
+        TraefikConfig files = FileConfigParser.of(FileConfigParser.yaml(yaml), FileConfigParser.PROVIDER);
         TraefikConfig config = new TraefikConfig(
                 listed.keys().stream()
                         .collect(Collectors.toMap(name -> name, name -> new EntryPoint(name, listed.at(name)))),
@@ -42,7 +42,7 @@ class EntryPointDriftTest {
                 Map.of(),
                 List.of(),
                 files.oldRules());
-        return new OwnEntryPoints(config, List.of("10.8.0.1", "10.8.0.2")).summary();
+        return new LocalEntryPointSummarizer(config, List.of("10.8.0.1", "10.8.0.2")).summary();
     }
 
     private static List<Cause> drift(String yaml, String onAlder, String onBirch) {

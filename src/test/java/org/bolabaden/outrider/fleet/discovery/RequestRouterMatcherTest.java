@@ -14,17 +14,17 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedSchemeRouter;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RequestRouterMatcherTest {
     private static final String SHOP = "shop.example.org";
     private static final String WHOLE = "Host(`" + SHOP + "`)";
-    private static final Map<NodeName, NodeOffers> OFFERS = Map.of(
+    private static final Map<NodeName, NodeRouteAdvertisement> OFFERS = Map.of(
             HERE,
             at(
                     "10.8.0.1",
@@ -68,7 +68,7 @@ class RequestRouterMatcherTest {
     void theHighestRouterWhoseRuleTakesTheRequestIsNamed(String asked, String named, @TempDir Path directory)
             throws Exception {
         Optional<RequestDestination> taker =
-                new RequestRouterMatcher(state(directory, OFFERS), List.of(), ExplainedRequest.of(asked)).taker();
+                new RequestRouterMatcher(state(directory, OFFERS), List.of(), RequestToExplain.of(asked)).taker();
 
         switch (taker.orElse(new RequestDestination.OtherRouter("nothing"))) {
             case RequestDestination.OfService service ->
@@ -80,23 +80,23 @@ class RequestRouterMatcherTest {
 
     @Test
     void aLabelOfANodeThatRedirectsPlainHttpIsNamedByItsService(@TempDir Path directory) throws Exception {
-        NodeOffers redirecting = new NodeOffers(
+        NodeRouteAdvertisement redirecting = new NodeRouteAdvertisement(
                 URI.create("https://10.8.0.1:443"),
                 Optional.of(URI.create("http://10.8.0.1")),
                 new EntryPoints(Optional.of("websecure"), Optional.of("web"), true, true),
                 List.of(Offers.route(SHOP)
-                        .with(EdgeScheme.HTTP, new OfferedSchemeRouter(24, 24, "", HeaderHopRequirements.NONE))),
+                        .with(EntryPointScheme.HTTP, new AdvertisedRouter(24, 24, "", HeaderForwardingRequirements.NONE))),
                 List.of(),
                 List.of(),
                 Optional.empty(),
                 Optional.empty());
         DiscoveredState state = state(directory, Map.of(HERE, redirecting));
 
-        assertThat(new RequestRouterMatcher(state, List.of(), ExplainedRequest.of(SHOP + "/")).taker())
+        assertThat(new RequestRouterMatcher(state, List.of(), RequestToExplain.of(SHOP + "/")).taker())
                 .hasValue(new RequestDestination.OfService(new ServiceName(SHOP)));
     }
 
-    private static DiscoveredState state(Path directory, Map<NodeName, NodeOffers> offers) throws Exception {
+    private static DiscoveredState state(Path directory, Map<NodeName, NodeRouteAdvertisement> offers) throws Exception {
         Files.writeString(directory.resolve("watcher.yaml"), "node: node1\ndiscovery: {}\n");
         Files.writeString(directory.resolve("services.yaml"), """
                 version: 1
@@ -109,6 +109,6 @@ class RequestRouterMatcherTest {
         NodeSettings settings = files.settings();
         return SharedServicesFixture.state(
                 new Configuration(settings, files.registry(settings), NOW),
-                new SharedServices.Input(offers, Map.of(), KnownHops.NOTHING, "", DeadAndRenamedNodes.ALL_ALIVE));
+                new DiscoveredServicesMergeResult.Input(offers, Map.of(), HopProbeSnapshot.NOTHING, "", DeadAndRenamedNodes.ALL_ALIVE));
     }
 }

@@ -18,8 +18,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code outrider explain} says of routers that are not shared, are refused or are gone. */
 class RequestRoutersAtHomeTest {
-    private static final OfferedRoute PAGES = label("pages", WHOLE, 10);
+    private static final AdvertisedRoute PAGES = label("pages", WHOLE, 10);
     private static final String NO_ROUTER = "no router";
 
     @TempDir
@@ -38,7 +38,7 @@ class RequestRoutersAtHomeTest {
 
     private String explain(String request, Report... reports) throws ConfigurationException {
         return new RequestRouterMatcher(
-                        SharedServicesFixture.state(directory, "", reports), home, ExplainedRequest.of(request))
+                        SharedServicesFixture.state(directory, "", reports), home, RequestToExplain.of(request))
                 .taker()
                 .map(taker -> switch (taker) {
                     case RequestDestination.OfService service -> service.name().value();

@@ -12,10 +12,10 @@ import java.util.Map;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.discovery.offers.OffersJson;
-import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisementJson;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.junit.jupiter.api.Test;
@@ -29,9 +29,9 @@ class UnknownOfferTest {
     Path directory;
 
     /** What node1 makes of node2's offer of the blog and the shop, with that key planted in the blog's route. */
-    private SharedServices heard(String place, String key) throws Exception {
+    private DiscoveredServicesMergeResult heard(String place, String key) throws Exception {
         ObjectNode told = JsonNodeFactory.instance.objectNode();
-        OffersJson.write(at("10.8.0.2", route("blog.example.org"), route("shop.example.org")), told);
+        NodeRouteAdvertisementJson.write(at("10.8.0.2", route("blog.example.org"), route("shop.example.org")), told);
         ((ObjectNode) told.at(place)).put(key, "staff");
         Files.writeString(directory.resolve("watcher.yaml"), "{node: node1, discovery: {}}");
         Files.writeString(
@@ -39,10 +39,10 @@ class UnknownOfferTest {
                 "{version: 1, nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}}");
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
         NodeSettings settings = files.settings();
-        SharedServices.Input known = new SharedServices.Input(
-                Map.of(Offers.OTHER, OffersJson.read(told).orElseThrow()),
+        DiscoveredServicesMergeResult.Input known = new DiscoveredServicesMergeResult.Input(
+                Map.of(Offers.OTHER, NodeRouteAdvertisementJson.read(told).orElseThrow()),
                 Map.of(),
-                KnownHops.NOTHING,
+                HopProbeSnapshot.NOTHING,
                 "",
                 DeadAndRenamedNodes.ALL_ALIVE);
         return SharedServicesFixture.shared(settings, files.registry(settings), known, Offers.NOW);
@@ -51,7 +51,7 @@ class UnknownOfferTest {
     @ParameterizedTest
     @CsvSource({"/routes/0, planted", "/routes/0/legs/https, planted", "/routes/0/legs/https, needs"})
     void aPlantedKeyOrNeedClosesItsRoute(String place, String key) throws Exception {
-        SharedServices shared = heard(place, key);
+        DiscoveredServicesMergeResult shared = heard(place, key);
 
         assertThat(shared.registry().services()).containsOnlyKeys(new ServiceName("shop.example.org"));
         assertThat(shared.registry().forwarding().closed())

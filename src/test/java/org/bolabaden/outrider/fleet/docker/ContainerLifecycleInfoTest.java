@@ -37,10 +37,10 @@ class ContainerLifecycleInfoTest {
         "die:1 exited exited exited absent,,false",
         "die:1 restarting absent,,false"
     })
-    void onlyAnOrderlyStopIsAnUpdateAndOnlyARemovalAtOnceKeepsACrash(String story, UpdateStep step, boolean crash)
+    void onlyAnOrderlyStopIsAnUpdateAndOnlyARemovalAtOnceKeepsACrash(String story, ContainerUpdatePhase step, boolean crash)
             throws IOException {
-        GracefulUpdates updates = new GracefulUpdates();
-        AutoRemovedCrashes crashes = new AutoRemovedCrashes();
+        ContainerUpdateTracker updates = new ContainerUpdateTracker();
+        AutoRemovedContainerCrashes crashes = new AutoRemovedContainerCrashes();
 
         Map<String, ContainerState> removed = Map.of();
         Instant now = Instant.EPOCH;
@@ -66,8 +66,8 @@ class ContainerLifecycleInfoTest {
             }
         }
 
-        Map<UpdateAnnouncement, Set<String>> told = UpdateAnnouncement.read(updates.entries().stream());
-        assertThat(told.keySet().stream().map(UpdateAnnouncement::step).findFirst())
+        Map<ContainerUpdateAnnouncement, Set<String>> told = ContainerUpdateAnnouncement.read(updates.entries().stream());
+        assertThat(told.keySet().stream().map(ContainerUpdateAnnouncement::step).findFirst())
                 .isEqualTo(Optional.ofNullable(step));
         assertThat(told.values()).allMatch(Set.of(REQUEST)::equals);
         assertThat(removed.containsKey(REQUEST)).isEqualTo(crash);

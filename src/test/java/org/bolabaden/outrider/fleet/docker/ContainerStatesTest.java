@@ -76,7 +76,7 @@ class ContainerStatesTest {
                 .mapToObj(number -> listed("old" + number, "exited", "Exited (1) long ago", ""))
                 .toList();
         List<String> asked = new ArrayList<>();
-        ExitDetails details = new ExitDetails();
+        ContainerExitReasons details = new ContainerExitReasons();
 
         for (String state : List.of("running", "exited", "exited")) {
             details.follow(json("[" + String.join(",", old) + "," + listed("web", state, "(137)", "") + "]"), id -> {

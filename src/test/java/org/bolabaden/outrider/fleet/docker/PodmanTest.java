@@ -56,13 +56,13 @@ class PodmanTest {
                     .redirectOutput(directory.resolve("service.log").toFile())
                     .start();
             try {
-                NodeContainers read = OutriderLabels.read(await().atMost(Duration.ofSeconds(60))
+                LocalPublishedServices read = OutriderLabels.read(await().atMost(Duration.ofSeconds(60))
                         .ignoreExceptionsInstanceOf(IOException.class)
                         .until(new DockerApi(socket)::containers, all -> all.size() == 2));
 
-                assertThat(read.offers()).extracting(PublishedService::name).containsExactly("cache");
+                assertThat(read.offers()).extracting(PublishedPortService::name).containsExactly("cache");
                 assertThat(read.home())
-                        .extracting(NodeContainers.NotReached::container)
+                        .extracting(LocalPublishedServices.NotReached::container)
                         .containsExactly("alone");
             } finally {
                 Stream.concat(service.descendants(), Stream.of(service.toHandle()))

@@ -10,13 +10,13 @@ public final class SimulatedDocker {
 
     private SimulatedDocker() {}
 
-    /** Returns what {@link DockerStage} makes of a list of containers. */
-    public static NodeContainers seen(List<Container> running) {
+    /** Returns what {@link DockerWatchStage} makes of a list of containers. */
+    public static LocalPublishedServices seen(List<Container> running) {
         return OutriderLabels.read(running);
     }
 
-    /** Returns what {@link DockerStage} makes of Docker's list of all containers, if it can inspect none. */
-    public static NodeContainers listed(JsonNode all) throws IOException {
+    /** Returns what {@link DockerWatchStage} makes of Docker's list of all containers, if it can inspect none. */
+    public static LocalPublishedServices listed(JsonNode all) throws IOException {
         return seen(ContainerListParser.read(all)).with(ContainerStates.read(all, _ -> MissingNode.getInstance()));
     }
 }

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,9 +60,9 @@ class ClaimTest {
 
     @Test
     void twoRulesForTheWholeHostCompeteHoweverTheyAreWritten() {
-        Claim.Requests all = new Claim.Requests(SHOP + "/", true, true, Map.of(EdgeScheme.HTTPS, 30));
+        Claim.Requests all = new Claim.Requests(SHOP + "/", true, true, Map.of(EntryPointScheme.HTTPS, 30));
         Claim other = new Claim(
-                new ClaimedHost(SHOP),
+                new HostNameOrWildcard(SHOP),
                 0,
                 BIRCH,
                 "other",

@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Balance;
+import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.DiscoveredHostSettings;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /** Builds a claim with good defaults: an open container for all of shop.example.org, by Traefik's labels. */
 public final class Claims {
@@ -31,7 +31,7 @@ public final class Claims {
     private final int minute;
     private String host = SHOP;
     private String path = "";
-    private final Map<EdgeScheme, Integer> priorities = new EnumMap<>(Map.of(EdgeScheme.HTTPS, 30));
+    private final Map<EntryPointScheme, Integer> priorities = new EnumMap<>(Map.of(EntryPointScheme.HTTPS, 30));
     private Claim.Guard guard = Claim.Guard.NONE;
     private ReplicaMode copies = ReplicaMode.UNSAID;
     private Optional<Instant> gone = Optional.empty();
@@ -60,7 +60,7 @@ public final class Claims {
         Map<NodeName, Node> nodes = new LinkedHashMap<>();
         Stream.of(ALDER, BIRCH, CEDAR).forEach(node -> nodes.put(node, new Node(node, Optional.empty(), List.of())));
         DiscoveredHostSettings shop =
-                new DiscoveredHostSettings(Balance.ROUNDROBIN, Optional.empty(), List.of(), List.of(listed));
+                new DiscoveredHostSettings(BalanceAlgorithm.ROUNDROBIN, Optional.empty(), List.of(), List.of(listed));
         DiscoveryRules rules =
                 new DiscoveryRules(List.of(), List.of(), DiscoveryRules.ALL.schedule(), Map.of(SHOP, shop));
         return new Registry("1", nodes, Map.of(), false, rules, NodeForwardingConfig.NONE);
@@ -78,18 +78,18 @@ public final class Claims {
     }
 
     Claims priority(int other) {
-        priorities.put(EdgeScheme.HTTPS, other);
+        priorities.put(EntryPointScheme.HTTPS, other);
         return this;
     }
 
     /** The node has a router for plain HTTP under the same rule too. */
     Claims plain(int priority) {
-        priorities.put(EdgeScheme.HTTP, priority);
+        priorities.put(EntryPointScheme.HTTP, priority);
         return this;
     }
 
     Claims withoutHttps() {
-        priorities.remove(EdgeScheme.HTTPS);
+        priorities.remove(EntryPointScheme.HTTPS);
         return this;
     }
 
@@ -114,7 +114,7 @@ public final class Claims {
 
     Claim build() {
         return new Claim(
-                new ClaimedHost(host),
+                new HostNameOrWildcard(host),
                 0,
                 node,
                 host + " " + application,

@@ -20,7 +20,7 @@ class NameOwnersFilesTest {
     @TempDir
     Path directory;
 
-    private NameOwners owners(String services) throws ConfigurationException {
+    private HostNameOwnershipRules owners(String services) throws ConfigurationException {
         ConfigurationDirectory files = new ConfigurationFiles(directory)
                 .with("watcher.yaml", "node: alder", "discovery: {}")
                 .with(
@@ -29,23 +29,23 @@ class NameOwnersFilesTest {
                         "nodes: {alder: {address: 10.8.0.1}, birch: {address: 10.8.0.2}, cedar: {address: 10.8.0.3}}",
                         services)
                 .read();
-        return new NameOwners(files.registry(files.settings()), DeadAndRenamedNodes.ALL_ALIVE);
+        return new HostNameOwnershipRules(files.registry(files.settings()), DeadAndRenamedNodes.ALL_ALIVE);
     }
 
     @Test
     void aServiceWithBackendsHasItsHostWhateverLabelsSay() throws Exception {
-        NameOwners owners = owners("http: {shop.example.org: {backends: ['cedar:8080']}}");
+        HostNameOwnershipRules owners = owners("http: {shop.example.org: {backends: ['cedar:8080']}}");
         Claim blog = of(BIRCH, "blog", 1).host("blog.example.org").build();
 
-        Ownership ownership = owners.of(List.of(of(BIRCH, "shop", 1).build(), blog));
+        HostNameOwnership ownership = owners.of(List.of(of(BIRCH, "shop", 1).build(), blog));
 
         assertThat(ownership.served()).containsExactly(List.of(blog));
-        assertThat(ownership.refused()).extracting(RejectedClaim::kind).containsExactly(RejectedClaim.Kind.WRITTEN);
+        assertThat(ownership.refused()).extracting(RejectedHostNameClaim::kind).containsExactly(RejectedHostNameClaim.Kind.WRITTEN);
     }
 
     @Test
     void aHostThatDiscoveryExcludesIsForbiddenToEveryNode() throws Exception {
-        NameOwners owners = owners("discovery: {names: ['!shop.example.org']}");
+        HostNameOwnershipRules owners = owners("discovery: {names: ['!shop.example.org']}");
 
         assertThat(owners.whyNot(SHOP, BIRCH))
                 .hasValue("services.yaml does not allow container labels to define shop.example.org");
@@ -54,7 +54,7 @@ class NameOwnersFilesTest {
 
     @Test
     void aNodeThatIsNotListedIsToldWhichNodesAre() {
-        NameOwners owners = new NameOwners(Claims.registry(ALDER, CEDAR), DeadAndRenamedNodes.ALL_ALIVE);
+        HostNameOwnershipRules owners = new HostNameOwnershipRules(Claims.registry(ALDER, CEDAR), DeadAndRenamedNodes.ALL_ALIVE);
 
         assertThat(owners.whyNot(SHOP, BIRCH).orElseThrow())
                 .startsWith("services.yaml gives shop.example.org to alder, cedar; stop the container on birch");

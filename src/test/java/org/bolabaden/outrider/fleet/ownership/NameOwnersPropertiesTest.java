@@ -53,21 +53,21 @@ class NameOwnersPropertiesTest {
         return (random.nextInt(6) == 0 ? claim.gone(LAST_MINUTE) : claim).build();
     }
 
-    private static NameOwners owners(Random random) {
+    private static HostNameOwnershipRules owners(Random random) {
         Registry files = random.nextInt(4) == 0 ? Claims.registry(BIRCH, ALDER) : Claims.registry();
         DeadAndRenamedNodes alderIsDead =
                 new DeadAndRenamedNodes(Map.of(ALDER, Claims.at(random.nextInt(LAST_MINUTE))), Map.of());
-        return new NameOwners(files, random.nextBoolean() ? alderIsDead : DeadAndRenamedNodes.ALL_ALIVE);
+        return new HostNameOwnershipRules(files, random.nextBoolean() ? alderIsDead : DeadAndRenamedNodes.ALL_ALIVE);
     }
 
-    private static List<Claim> serving(Ownership ownership) {
+    private static List<Claim> serving(HostNameOwnership ownership) {
         return ownership.served().stream().flatMap(List::stream).toList();
     }
 
     @Property(tries = 3000, seed = "1")
     void allNodesThatHeardTheSameDecideTheSame(@ForAll Random random) {
         List<Claim> claims = claims(random);
-        NameOwners owners = owners(random);
+        HostNameOwnershipRules owners = owners(random);
         List<Claim> otherwise = new ArrayList<>(claims);
         Collections.shuffle(otherwise, random);
 
@@ -77,13 +77,13 @@ class NameOwnersPropertiesTest {
     @Property(tries = 3000, seed = "2")
     void eachRunningClaimServesOrIsToldWhyNotAndOneKindOfLabelServes(@ForAll Random random) {
         List<Claim> claims = claims(random);
-        NameOwners owners = owners(random);
-        Ownership ownership = owners.of(claims);
+        HostNameOwnershipRules owners = owners(random);
+        HostNameOwnership ownership = owners.of(claims);
         List<NodeName> listed = owners.files().discovery().of(Claims.SHOP).nodes();
 
         assertThat(Stream.concat(
                         serving(ownership).stream().filter(Claim::runs),
-                        ownership.refused().stream().map(RejectedClaim::claim)))
+                        ownership.refused().stream().map(RejectedHostNameClaim::claim)))
                 .containsExactlyInAnyOrderElementsOf(
                         claims.stream().filter(Claim::runs).toList());
         assertThat(serving(ownership).stream().map(Claim::source).distinct()).hasSizeLessThan(2);
@@ -93,7 +93,7 @@ class NameOwnersPropertiesTest {
     @Property(tries = 3000, seed = "3")
     void aNewContainerOfAnotherKindOrUnderTheSameRuleTakesNothingFromALivingOwner(@ForAll Random random) {
         List<Claim> claims = claims(random).stream().filter(Claim::runs).toList();
-        NameOwners owners = new NameOwners(Claims.registry(), DeadAndRenamedNodes.ALL_ALIVE);
+        HostNameOwnershipRules owners = new HostNameOwnershipRules(Claims.registry(), DeadAndRenamedNodes.ALL_ALIVE);
         NodeName elm = new NodeName("elm");
         Claim newest = random.nextBoolean()
                 ? Claims.published(elm, LAST_MINUTE)
@@ -109,11 +109,11 @@ class NameOwnersPropertiesTest {
         List<Claim> claims = claims(random);
         DeadAndRenamedNodes death = new DeadAndRenamedNodes(Map.of(ALDER, Claims.at(LAST_MINUTE)), Map.of());
         List<Claim> guarded =
-                serving(new NameOwners(Claims.registry(), DeadAndRenamedNodes.ALL_ALIVE).of(claims)).stream()
+                serving(new HostNameOwnershipRules(Claims.registry(), DeadAndRenamedNodes.ALL_ALIVE).of(claims)).stream()
                         .filter(claim -> claim.isGuarded() && claim.runs())
                         .toList();
 
-        assertThat(serving(new NameOwners(Claims.registry(), death).of(claims))).containsAll(guarded);
+        assertThat(serving(new HostNameOwnershipRules(Claims.registry(), death).of(claims))).containsAll(guarded);
     }
 
     @Property(tries = 10_000, seed = "5")
@@ -126,7 +126,7 @@ class NameOwnersPropertiesTest {
         claims.add(rescue);
         DeadAndRenamedNodes death = new DeadAndRenamedNodes(Map.of(ALDER, Claims.at(LAST_MINUTE)), Map.of());
 
-        assertThat(serving(new NameOwners(Claims.registry(), death).of(claims)))
+        assertThat(serving(new HostNameOwnershipRules(Claims.registry(), death).of(claims)))
                 .filteredOn(claim -> claim.requests().all())
                 .containsExactly(rescue);
     }

@@ -26,7 +26,7 @@ class DisputedBackendsTest {
     private static final Set<NodeName> OTHERS = IntStream.range(1, 12)
             .mapToObj(number -> new NodeName("node" + number))
             .collect(Collectors.toSet());
-    private static final CheckAssignment DUTIES = CheckAssignment.of(SELF, OTHERS, List.of(SITE), 3);
+    private static final HealthCheckAssignment DUTIES = HealthCheckAssignment.of(SELF, OTHERS, List.of(SITE), 3);
 
     private final NodeName observer = DUTIES.observers(SITE.id()).stream()
             .filter(node -> !node.equals(SELF))
@@ -120,9 +120,9 @@ class DisputedBackendsTest {
         others.remove(stranger);
         NodeReport all = view(stranger, as(BackendVerdict.Status.DOWN));
 
-        assertThat(all.forMany(CheckAssignment.of(stranger, others, List.of(SITE), 3))
+        assertThat(all.forMany(HealthCheckAssignment.of(stranger, others, List.of(SITE), 3))
                         .notUp())
                 .isEmpty();
-        assertThat(all.forMany(CheckAssignment.ALL).notUp()).isEqualTo(all.notUp());
+        assertThat(all.forMany(HealthCheckAssignment.ALL).notUp()).isEqualTo(all.notUp());
     }
 }

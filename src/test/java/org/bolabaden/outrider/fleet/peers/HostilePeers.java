@@ -27,8 +27,8 @@ public final class HostilePeers {
                                 input -> told(NodeReportJson.read(input)))
                         .by(new JsonGrammar()),
                 Target.refusing("peers-file", IOException.class, input -> {
-                            Files.write(PeerFile.in(directory).path(), input);
-                            return Reading.of(!PeerFile.in(directory).read().isEmpty());
+                            Files.write(PeerReportsFile.in(directory).path(), input);
+                            return Reading.of(!PeerReportsFile.in(directory).read().isEmpty());
                         })
                         .by(new JsonGrammar()));
     }

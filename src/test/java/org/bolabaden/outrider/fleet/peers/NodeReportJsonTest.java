@@ -63,11 +63,11 @@ class NodeReportJsonTest {
                                 new ReplicaContainerInfo("wiki-1", Optional.of("wiki:2")),
                                 new ReplicaContainerInfo("wiki-2", Optional.empty())))))
                 .withEjected(Set.of("wiki"))
-                .withReceivers(List.of(new ReceiverReport(
+                .withReceivers(List.of(new AlertDeliveryReport(
                         "phone",
                         3,
-                        List.of(new ReceiverReport.Delivered(
-                                "wiki", "first", ReceiverReport.Phase.ENDED, Event.Level.ERROR, 2)))));
+                        List.of(new AlertDeliveryReport.Delivered(
+                                "wiki", "first", AlertDeliveryReport.Phase.ENDED, Event.Level.ERROR, 2)))));
 
         assertThat(NodeReportJson.read(NodeReportJson.write(view))).isEqualTo(view);
         assertThat(NodeReportJson.write(NodeReportJson.read(NodeReportJson.write(view))))
@@ -83,7 +83,7 @@ class NodeReportJsonTest {
                 """));
 
         assertThat(view.notUp()).isEmpty();
-        assertThat(view.receivers()).flatExtracting(ReceiverReport::delivered).isEmpty();
+        assertThat(view.receivers()).flatExtracting(AlertDeliveryReport::delivered).isEmpty();
         assertThat(view.registry()).isEqualTo("abc");
     }
 

@@ -62,7 +62,7 @@ class PeerDisagreementsTest {
         Peers fleet = Peers.NONE
                 .following(Map.of(TWO, URI.create("http://node2:9180")), Map.of(), false, now)
                 .answered(TWO, Optional.of(peer), now);
-        PeerDisagreements.Step step = discord.look(own, List.of(SITE, SHOP), fleet, CheckAssignment.ALL, now);
+        PeerDisagreements.Step step = discord.look(own, List.of(SITE, SHOP), fleet, HealthCheckAssignment.ALL, now);
         discord = step.next();
         events.addAll(step.events());
     }
@@ -141,14 +141,14 @@ class PeerDisagreementsTest {
         Map<BackendId, BackendVerdict.Status> down =
                 many.stream().collect(Collectors.toMap(Backend::id, backend -> BackendVerdict.Status.DOWN));
 
-        assertThat(words(many, down, CheckAssignment.ALL))
+        assertThat(words(many, down, HealthCheckAssignment.ALL))
                 .containsExactly("s0/node3:80, s1/node3:80, s2/node3:80, s3/node3:80, s4/node3:80 and 2 more");
-        assertThat(words(many.subList(0, 5), down, CheckAssignment.ALL))
+        assertThat(words(many.subList(0, 5), down, HealthCheckAssignment.ALL))
                 .containsExactly("s0/node3:80, s1/node3:80, s2/node3:80, s3/node3:80, s4/node3:80");
     }
 
     private List<String> words(
-            List<Backend> backends, Map<BackendId, BackendVerdict.Status> down, CheckAssignment duties) {
+            List<Backend> backends, Map<BackendId, BackendVerdict.Status> down, HealthCheckAssignment duties) {
         return PeerDisagreements.NONE
                 .look(one(ALL_UP), backends, fleet(two(down)), duties, now)
                 .next()
@@ -172,7 +172,7 @@ class PeerDisagreementsTest {
         List<Backend> many = IntStream.range(0, 40)
                 .mapToObj(i -> TestBackends.peer("s" + i, "node99", 80))
                 .toList();
-        CheckAssignment duties = CheckAssignment.of(ONE, others, many, 3);
+        HealthCheckAssignment duties = HealthCheckAssignment.of(ONE, others, many, 3);
         Backend observed = many.stream()
                 .filter(backend -> duties.observes(TWO, backend.id()))
                 .findFirst()
@@ -196,7 +196,7 @@ class PeerDisagreementsTest {
         for (int i = 0; i < 3; i++) {
             silent = silent.failed(TWO, "no answer", now);
         }
-        PeerDisagreements.Step step = discord.look(one(ALL_UP), List.of(SITE, SHOP), silent, CheckAssignment.ALL, now);
+        PeerDisagreements.Step step = discord.look(one(ALL_UP), List.of(SITE, SHOP), silent, HealthCheckAssignment.ALL, now);
 
         assertThat(step.next().open()).isEmpty();
         assertThat(step.events()).singleElement().satisfies(event -> {

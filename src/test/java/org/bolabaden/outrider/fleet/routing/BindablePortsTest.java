@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.settings.TcpBindAddresses;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Test;
@@ -33,7 +33,7 @@ class BindablePortsTest {
 
     @Test
     void aProgramThatStartsAfterOutriderKeepsItsPort() {
-        PublishedService db = new PublishedService(Section.TCP, "db", port, 15432, Optional.empty());
+        PublishedPortService db = new PublishedPortService(ServicesYamlSection.TCP, "db", port, 15432, Optional.empty());
         SavedContainersFile saved = new SavedContainersFile(Map.of(Offers.OTHER, List.of(db)), Set.of());
 
         assertThat(free(new BindablePorts(saved), false)).isEmpty();

@@ -20,15 +20,15 @@ import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
-import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
-import org.bolabaden.outrider.fleet.docker.NodeContainers;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
-import org.bolabaden.outrider.fleet.gone.GoneReportJson;
-import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
+import org.bolabaden.outrider.fleet.gone.GoneServicesReportJson;
+import org.bolabaden.outrider.fleet.holder.PeerElectionReports;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReportJson;
 import org.bolabaden.outrider.fleet.routing.reports.HolderReportJson;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
@@ -47,9 +47,9 @@ final class DecidingNode {
     private Configuration files;
     private final Map<NodeName, LocalRoutingReport> heard = new HashMap<>();
     private Map<NodeName, Instant> dead = Map.of();
-    private Optional<NodeContainers> docker = Optional.empty();
+    private Optional<LocalPublishedServices> docker = Optional.empty();
     private Optional<TraefikPollResult> traefik = Optional.empty();
-    private RoutingCarryOver memory;
+    private PreviousRoutingState memory;
     private long readings;
     private boolean besideEarlierRelease;
 
@@ -79,7 +79,7 @@ final class DecidingNode {
         this.name = name;
         this.directory = directory;
         this.files = new Configuration(read.settings(), read.registry(read.settings()), now);
-        this.memory = RoutingCarryOver.of(SavedRouting.NONE, files, HopSecret.random(), now);
+        this.memory = PreviousRoutingState.of(SavedRouting.NONE, files, HopSecret.random(), now);
     }
 
     DecidingNode restarted(RoutingDecision last, Instant now) {
@@ -87,7 +87,7 @@ final class DecidingNode {
     }
 
     DecidingNode restarted(SavedRouting saved, Instant now) {
-        memory = RoutingCarryOver.of(saved, files, HopSecret.random(), now);
+        memory = PreviousRoutingState.of(saved, files, HopSecret.random(), now);
         heard.clear();
         return this;
     }
@@ -103,8 +103,8 @@ final class DecidingNode {
         return this;
     }
 
-    DecidingNode runs(PublishedService... containers) {
-        docker = Optional.of(new NodeContainers(List.of(containers), List.of(), Map.of()));
+    DecidingNode runs(PublishedPortService... containers) {
+        docker = Optional.of(new LocalPublishedServices(List.of(containers), List.of(), Map.of()));
         return this;
     }
 
@@ -136,7 +136,7 @@ final class DecidingNode {
                         report.offers(),
                         report.containers(),
                         ClaimAgeReportJson.read(ages),
-                        GoneReportJson.of(report.gone()).toReport(),
+                        GoneServicesReportJson.of(report.gone()).toReport(),
                         HolderReportJson.of(report.holders()).toReport()));
         return this;
     }
@@ -162,12 +162,12 @@ final class DecidingNode {
                                 part(LocalRoutingReport::ages),
                                 part(LocalRoutingReport::gone),
                                 dead.keySet())
-                        .with(new PeerHolderReports(
+                        .with(new PeerElectionReports(
                                 part(told -> Optional.of(told.holders()).filter(_ -> !besideEarlierRelease)),
                                 dead.isEmpty() ? Set.copyOf(heard.keySet()) : Set.of(),
                                 Set.of())),
-                new FleetRoutingInput.LinkFacts(KnownHops.NOTHING, NodeLinkReport.WHOLE, dead),
-                PassthroughFacts.NONE,
+                new FleetRoutingInput.LinkFacts(HopProbeSnapshot.NOTHING, NodeLinkReport.WHOLE, dead),
+                PassthroughObservedState.NONE,
                 Drains.NONE,
                 now);
         RoutingDecision decided = FleetRouting.decide(facts, memory);

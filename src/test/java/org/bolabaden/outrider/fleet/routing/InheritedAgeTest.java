@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
@@ -36,7 +36,7 @@ class InheritedAgeTest {
 
     @Test
     void theReplacementOfTheOwnerKeepsTheNameWhenTheOwnerIsForgotten() throws Exception {
-        OfferedRoute rival =
+        AdvertisedRoute rival =
                 Offers.route("shop.example.org", RULE, "open@docker", 8080, NOW.plusSeconds(60), RULE.length());
         DecidingNode node1 = new DecidingNode(HERE, directory, NOW);
         node1.reads(guarded("shop")).decides(NOW);

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.own.JudgedTraefik;
-import org.bolabaden.outrider.fleet.routing.saved.RoutingFiles;
+import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,14 +31,14 @@ class LocalWhileDockerIsSilentTest {
         DecidingNode node = new DecidingNode(Offers.HERE, directory, Offers.NOW);
         RoutingDecision first =
                 node.lists(PRINTER.formatted(false)).reads(TRAEFIK).decides(Offers.NOW);
-        new RoutingFiles(directory, _ -> {})
+        new RoutingStateStore(directory, _ -> {})
                 .save(first.discovered().orElseThrow().saved());
         if (savedByAnEarlierRelease) {
             Files.delete(directory.resolve("labels.json"));
         }
         Instant later = Offers.NOW.plusSeconds(86_400);
 
-        node.restarted(new RoutingFiles(directory, _ -> {}).last(), Offers.NOW)
+        node.restarted(new RoutingStateStore(directory, _ -> {}).last(), Offers.NOW)
                 .unread()
                 .reads(TRAEFIK);
 

@@ -10,11 +10,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Section;
-import org.bolabaden.outrider.fleet.discovery.offers.ClaimAge;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.fleet.discovery.offers.HostNameClaimAge;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,8 +32,8 @@ class LostStateTest {
     private static final LocalRoutingReport NOTHING_YET =
             new LocalRoutingReport(Optional.empty(), List.of(), JUST_BEGUN);
 
-    private static final PublishedService SITE =
-            new PublishedService(Section.HTTP, "ledger.example.org", 0, 8080, Optional.empty());
+    private static final PublishedPortService SITE =
+            new PublishedPortService(ServicesYamlSection.HTTP, "ledger.example.org", 0, 8080, Optional.empty());
 
     @TempDir
     Path directory;
@@ -60,8 +60,8 @@ class LostStateTest {
                 .map(offers -> offers.routes().getFirst().since());
     }
 
-    private static PublishedService db(String project, Instant since) {
-        return new PublishedService(Section.TCP, "db", 5432, 15432, Optional.empty(), Optional.of(project), since);
+    private static PublishedPortService db(String project, Instant since) {
+        return new PublishedPortService(ServicesYamlSection.TCP, "db", 5432, 15432, Optional.empty(), Optional.of(project), since);
     }
 
     @ParameterizedTest
@@ -115,13 +115,13 @@ class LostStateTest {
 
     @Test
     void aStoppedOwnerWithAGuardStillCompetesByItsAge() {
-        OfferedRoute guarded = Offers.allowing(Offers.route("ledger.example.org"), "10.0.0.0/8");
-        OfferedRoute stopped = guarded.since(YESTERDAY).gone(NOW);
+        AdvertisedRoute guarded = Offers.allowing(Offers.route("ledger.example.org"), "10.0.0.0/8");
+        AdvertisedRoute stopped = guarded.since(YESTERDAY).gone(NOW);
         LocalRoutingReport node1 =
                 new LocalRoutingReport(Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), ClaimAgeReport.NONE);
 
         assertThat(node2.hears(node1).decides(NOW).report().ages().remembered())
-                .extracting(ClaimAge::since)
+                .extracting(HostNameClaimAge::since)
                 .containsExactly(YESTERDAY);
     }
 
@@ -129,7 +129,7 @@ class LostStateTest {
     void aNodeWithStateIgnoresWhatPeersRemember() throws Exception {
         DecidingNode node1 = new DecidingNode(HERE, directory, AN_HOUR_AGO).runs(db("shop", NOW));
         ClaimAgeReport told = new ClaimAgeReport(
-                Optional.empty(), List.of(new ClaimAge(HERE, db("shop", NOW).key(), YESTERDAY)));
+                Optional.empty(), List.of(new HostNameClaimAge(HERE, db("shop", NOW).key(), YESTERDAY)));
 
         RoutingDecision decided = node1.restarted(node1.decides(NOW), NOW)
                 .besideEarlierRelease()
@@ -141,7 +141,7 @@ class LostStateTest {
 
     @Test
     void aNodeWithoutStateTakesWhatAnEarlierReleaseRemembers() throws Exception {
-        ClaimAgeReport told = new ClaimAgeReport(Optional.empty(), List.of(new ClaimAge(HERE, SITE.key(), YESTERDAY)));
+        ClaimAgeReport told = new ClaimAgeReport(Optional.empty(), List.of(new HostNameClaimAge(HERE, SITE.key(), YESTERDAY)));
         DecidingNode node1 =
                 new DecidingNode(HERE, directory, NOW).besideEarlierRelease().runs(SITE);
 

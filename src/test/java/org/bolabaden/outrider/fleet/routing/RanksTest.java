@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.holder.ClaimRank;
-import org.bolabaden.outrider.fleet.holder.HolderReport;
-import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
+import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
+import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
+import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
-import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,7 +67,7 @@ class RanksTest {
         }
 
         void decide() {
-            PublishedService site = new PublishedService(Section.HTTP, HOST, 0, 8080, Optional.empty());
+            PublishedPortService site = new PublishedPortService(ServicesYamlSection.HTTP, HOST, 0, 8080, Optional.empty());
             last = (runs && label == Label.OUTRIDER_HTTP ? node.runs(site) : node.runs())
                     .reads(Configs.api(
                             "[{name: websecure, address: ':443', proxyProtocol: {trustedIPs: [10.8.0.0/24]}}]",
@@ -76,7 +76,7 @@ class RanksTest {
                     .decides(now.minus(behind));
         }
 
-        private ApiAdapter.Lists lists(Label kind, String matcher, String server) {
+        private ApiConfigParser.Lists lists(Label kind, String matcher, String server) {
             String router = "[{name: %s@docker, rule: '%s(`%s`)', entryPoints: [websecure], service: app, tls: {}}]";
             return Configs.lists(
                     runs && label == kind ? router.formatted(name, matcher, HOST) : "[]",
@@ -98,7 +98,7 @@ class RanksTest {
 
         /** Returns the time in its report, by which the nodes of every release order the rivals. */
         Instant told() {
-            return FleetClaims.of(name, last.report().offers(), last.report().containers())
+            return FleetRouteClaims.of(name, last.report().offers(), last.report().containers())
                     .all()
                     .getFirst()
                     .since();
@@ -208,7 +208,7 @@ class RanksTest {
         rivalStarts();
         rival.node.knowsDead(Map.of(OTHER, now));
         pass(60);
-        HolderReport settled = holder.last.report().holders();
+        RouteHolderElectionReport settled = holder.last.report().holders();
 
         pass(60);
 
@@ -225,7 +225,7 @@ class RanksTest {
 
         assertThat(holder.last.report().offers().orElseThrow().routes()).isEmpty();
         assertThat(holder.last.report().holders().ranks())
-                .filteredOn(ClaimRank::ended)
+                .filteredOn(HostClaimPrecedence::ended)
                 .extracting(rank -> rank.claim().node())
                 .containsExactly(OTHER);
     }
@@ -234,6 +234,6 @@ class RanksTest {
     void aSiteWithoutARivalNeedsNoRecord() throws Exception {
         holderRuns(Label.HTTP_ROUTER);
 
-        assertThat(holder.last.report().holders()).isEqualTo(HolderReport.EMPTY);
+        assertThat(holder.last.report().holders()).isEqualTo(RouteHolderElectionReport.EMPTY);
     }
 }

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
-import org.bolabaden.outrider.fleet.docker.NodeContainers;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
+import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
-import org.bolabaden.outrider.fleet.routing.saved.RoutingFiles;
+import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
@@ -28,17 +28,17 @@ public final class SimulatedDecisions {
         EventSink fails = event -> {
             throw new IllegalStateException(event.toString());
         };
-        new RoutingFiles(stateDirectory, fails).save(saved);
-        return new RoutingFiles(stateDirectory, fails).last();
+        new RoutingStateStore(stateDirectory, fails).save(saved);
+        return new RoutingStateStore(stateDirectory, fails).last();
     }
 
     /** Returns the containers that a node offers after one more list of Docker's. */
-    public static List<PublishedService> offered(List<PublishedService> last, NodeContainers listed, Instant now) {
-        return OwnClaims.containersAfter(last, listed.offers(), new StoppedClaimRetention(Set.of(), now));
+    public static List<PublishedPortService> offered(List<PublishedPortService> last, LocalPublishedServices listed, Instant now) {
+        return LocalRouteClaims.containersAfter(last, listed.offers(), new StoppedContainerClaimRetention(Set.of(), now));
     }
 
     /** Returns the routes that have won their hosts, and the claims that have lost. */
-    public static SharedServices shared(RoutingDecision decided) {
+    public static DiscoveredServicesMergeResult shared(RoutingDecision decided) {
         return decided.discovered().orElseThrow().state().shared();
     }
 
@@ -48,12 +48,12 @@ public final class SimulatedDecisions {
     }
 
     /** Returns what the node holds against the labels of its own containers. */
-    public static List<HostNameFault> labelFaults(RoutingDecision decided) {
+    public static List<SiteRequestPathFault> labelFaults(RoutingDecision decided) {
         return decided.discovered().orElseThrow().labelFaults();
     }
 
     /** Returns what a node has before its first decision. */
-    public static RoutingDecision undecided(Configuration files, RoutingCarryOver memory) {
+    public static RoutingDecision undecided(Configuration files, PreviousRoutingState memory) {
         return new RoutingDecision(files, PlannedRouting.NONE, LocalRoutingReport.NONE, Optional.empty(), memory);
     }
 

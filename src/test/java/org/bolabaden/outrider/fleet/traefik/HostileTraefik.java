@@ -6,15 +6,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.render.check.Candidate;
-import org.bolabaden.outrider.apply.traefik.ForeignRouters;
+import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.traefik.UserRouterFlattener;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
-import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.RuleException;
@@ -48,18 +48,18 @@ public final class HostileTraefik {
                         .by(new LinesGrammar(0, "\"")),
                 Target.answering(
                                 "traefik-file",
-                                input -> judged(new Candidate(template, template.output(), text(input))))
+                                input -> judged(new CandidateConfigFile(template, template.output(), text(input))))
                         .by(new YamlGrammar()),
                 Target.refusing("traefik-rule", RuleException.class, input -> rule(text(input))),
-                Target.answering("traefik-yaml", input -> planned(FileAdapter.read("a.yaml", text(input))))
+                Target.answering("traefik-yaml", input -> planned(FileConfigParser.read("a.yaml", text(input))))
                         .by(new YamlGrammar()),
-                Target.answering("traefik-toml", input -> planned(FileAdapter.read("a.toml", text(input))))
+                Target.answering("traefik-toml", input -> planned(FileConfigParser.read("a.toml", text(input))))
                         .by(new LinesGrammar(0, "\"")),
-                Target.answering("traefik-labels", input -> planned(LabelAdapter.read(labels(text(input)))))
+                Target.answering("traefik-labels", input -> planned(LabelConfigParser.read(labels(text(input)))))
                         .by(new LinesGrammar(0, "=")),
                 Target.answering("traefik-sibling", input -> {
                             Files.write(beside.resolve("theirs.yml"), input);
-                            return judged(new Candidate(other, other.output(), plain));
+                            return judged(new CandidateConfigFile(other, other.output(), plain));
                         })
                         .by(new YamlGrammar()));
     }
@@ -91,7 +91,7 @@ public final class HostileTraefik {
     private static Reading planned(TraefikConfig config) {
         config.http().services().values().forEach(ConfigElement::unknownKeys);
         return Reading.of(
-                !ForeignRouters.of(config, NodeSettings.Traefik.DEFAULT).isEmpty()
+                !UserRouterFlattener.of(config, NodeSettings.Traefik.DEFAULT).isEmpty()
                         && config.unreadableFiles().isEmpty());
     }
 
@@ -99,7 +99,7 @@ public final class HostileTraefik {
         return new String(input, StandardCharsets.UTF_8);
     }
 
-    private static Reading judged(Candidate candidate) {
+    private static Reading judged(CandidateConfigFile candidate) {
         List<String> problems = new DynamicConfigurationCheck().problems(List.of(candidate));
         return problems.isEmpty() ? Reading.taken() : Reading.refused(problems);
     }

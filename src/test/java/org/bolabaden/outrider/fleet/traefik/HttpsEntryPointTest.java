@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** At which entry point Outrider's routers get twins with TLS. */
 class HttpsEntryPointTest {
     private static TraefikConfig traefik(String entryPoints) {
-        TraefikConfigTree all = FileAdapter.yaml("{" + entryPoints + "}");
+        TraefikConfigTree all = FileConfigParser.yaml("{" + entryPoints + "}");
         return new TraefikConfig(
                 all.keys().stream().collect(Collectors.toMap(name -> name, name -> new EntryPoint(name, all.at(name)))),
                 TraefikConfig.EMPTY.http(),

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.model.TraefikRouters;
+import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
 import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
 import org.bolabaden.outrider.apply.traefik.Renderings;
 import org.bolabaden.outrider.config.registry.Configuration;
@@ -24,7 +24,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
+import org.bolabaden.outrider.health.budget.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,7 +67,7 @@ class TraefikPollerTest {
                     RouterWriter.NONE,
                     planner::take,
                     (config, version, edge, now, challenge) -> discovered.add(config),
-                    new EdgeProbeBudget(System::nanoTime),
+                    new TraefikProbeRateLimiter(System::nanoTime),
                     event -> {})) {
                 poller.start();
 
@@ -80,7 +80,7 @@ class TraefikPollerTest {
                                 && discovered.getLast().tcp().routers().containsKey("db@rest")
                                 && discovered.getLast().http().routers().containsKey("app@rest"));
 
-                TraefikRouters ours = planner.routers(
+                TraefikRouterPlan ours = planner.routers(
                         settings,
                         "v1",
                         List.of(Renderings.service("app.example.org").local(80).build()));

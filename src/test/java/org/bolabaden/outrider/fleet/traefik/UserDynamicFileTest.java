@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.own.UnloadedFiles;
+import org.bolabaden.outrider.fleet.discovery.own.UnloadedTraefikFileDetector;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,10 +30,10 @@ class UserDynamicFileTest {
                 """.formatted(name);
     }
 
-    private static List<HostNameFault> faults(String text) {
+    private static List<SiteRequestPathFault> faults(String text) {
         UserDynamicFile file =
-                UserDynamicFile.of(Path.of("/dynamic/site.yaml"), text, FileAdapter.read("site.yaml", text));
-        return new UnloadedFiles(new NodeName("node1"), List.of(file), RUNNING).all();
+                UserDynamicFile.of(Path.of("/dynamic/site.yaml"), text, FileConfigParser.read("site.yaml", text));
+        return new UnloadedTraefikFileDetector(new NodeName("node1"), List.of(file), RUNNING).all();
     }
 
     @Test

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
+import org.bolabaden.outrider.fleet.discovery.own.LocalRouteContainer;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.services.ContainerServices;
 import org.bolabaden.outrider.health.probe.FailureReason;
@@ -24,11 +24,11 @@ class LocalContainerPortStatesTest {
 
     private final LocalContainerPortStates own = new LocalContainerPortStates();
     private DiscoveredBackend name;
-    private Section checked = Section.HTTP;
+    private ServicesYamlSection checked = ServicesYamlSection.HTTP;
     private Instant now = Instant.EPOCH;
 
     private void given(boolean login, boolean mayWake, Endpoint... ports) {
-        OwnContainer container = new OwnContainer(OwnContainer.Kind.SERVERS, List.of(ports), login, mayWake);
+        LocalRouteContainer container = new LocalRouteContainer(LocalRouteContainer.Kind.SERVERS, List.of(ports), login, mayWake);
         name = new DiscoveredBackend(
                 TestBackends.local("shop", "node1", 443)
                         .with(ContainerServices.check(checked, NodeSettings.HealthChecks.DEFAULT.schedule())),
@@ -156,7 +156,7 @@ class LocalContainerPortStatesTest {
 
     @Test
     void aContainerThatNoCheckMayAskIsJudgedByItsPort() {
-        checked = Section.TCP;
+        checked = ServicesYamlSection.TCP;
         given(false, false, PORT);
 
         assertThat(opens(PORT)).isEqualTo(ProbeNeed.WELL);

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
-import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
+import org.bolabaden.outrider.fleet.discovery.own.LocalRouteContainer;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition.Kind;
@@ -47,8 +47,8 @@ class UnreadyCopyFilterTest {
     }
 
     private void follow() {
-        OwnContainer own = new OwnContainer(
-                OwnContainer.Kind.SERVERS, List.copyOf(ports.keySet()), false, false, "shop@docker", false, false);
+        LocalRouteContainer own = new LocalRouteContainer(
+                LocalRouteContainer.Kind.SERVERS, List.copyOf(ports.keySet()), false, false, "shop@docker", false, false);
         gate.follow(
                 List.of(
                         new DiscoveredBackend(HERE, ROUTE, true, false, Optional.of(own)),

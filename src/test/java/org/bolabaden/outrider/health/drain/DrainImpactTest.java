@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.PrimarySource;
+import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.TestBackends;
@@ -52,7 +52,7 @@ class DrainImpactTest {
                 plain.port(),
                 plain.balance(),
                 plain.cache(),
-                Optional.of(new PrimarySource.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF)),
+                Optional.of(new PrimaryDetectionMethod.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF)),
                 plain.dependsOn(),
                 plain.maintenance(),
                 plain.backends(),

@@ -42,7 +42,7 @@ class DrainStageTest {
         return stage(Peers.NONE);
     }
 
-    private DrainStage stage(DrainSource elsewhere) {
+    private DrainStage stage(PeerDrainSupplier elsewhere) {
         return new DrainStage(state, HERE, () -> elsewhere, events::add, () -> now);
     }
 
@@ -207,7 +207,7 @@ class DrainStageTest {
     }
 
     /** Another node, as it was heard last. */
-    private static final class Other implements DrainSource {
+    private static final class Other implements PeerDrainSupplier {
         private LocalDrains said = LocalDrains.NONE;
         private boolean known = true;
 

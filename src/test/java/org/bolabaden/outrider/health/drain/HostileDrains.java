@@ -40,11 +40,11 @@ public final class HostileDrains {
     }
 
     private static Reading find(Registry registry, String text) {
-        return switch (new TargetParser(registry, Optional.empty()).find(text, Drains.NONE)) {
-            case TargetParser.Found found ->
+        return switch (new DrainTargetParser(registry, Optional.empty()).find(text, Drains.NONE)) {
+            case DrainTargetParser.Found found ->
                 Reading.taken().telling(found.target().toString());
-            case TargetParser.Unknown unknown -> Reading.refused(List.of(unknown.message()));
-            case TargetParser.Ambiguous ambiguous -> Reading.refused(List.of(ambiguous.message()));
+            case DrainTargetParser.Unknown unknown -> Reading.refused(List.of(unknown.message()));
+            case DrainTargetParser.Ambiguous ambiguous -> Reading.refused(List.of(ambiguous.message()));
         };
     }
 }

@@ -11,32 +11,32 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
-import org.bolabaden.outrider.config.registry.settings.PoolRules;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
-import org.bolabaden.outrider.health.weights.PoolShares;
+import org.bolabaden.outrider.health.weights.PoolWeightAdjustments;
 import org.bolabaden.outrider.health.weights.WeightController;
-import org.bolabaden.outrider.health.weights.WeightShare;
+import org.bolabaden.outrider.health.weights.ReducedWeight;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
 /** One node of {@link SimulatedCopies}: its copy with a queue, its proxies' counters, and the pool that reads them. All times are seconds. */
 final class SimulatedNode {
     private static final String SHOP = "shop.example.org";
     private static final WeightController.Rules RULES =
-            new WeightController.Rules(Optional.of(PoolRules.LatencyWeights.DEFAULT.floor()), true);
+            new WeightController.Rules(Optional.of(LoadBalancingSettings.LatencyWeights.DEFAULT.floor()), true);
     // In ticks: how long Traefik takes to get a new file, and how often its counters are read.
     private static final int TRAEFIKS_PACE = 20;
 
-    private final WeightedPool pool = new WeightedPool(Instant.EPOCH);
+    private final PoolWeightTracker pool = new PoolWeightTracker(Instant.EPOCH);
     private final int number;
     private final boolean byProxy;
     private final EligibleBackends twins;
     private final PriorityQueue<Double> freeAt;
     private final Map<Set<BackendId>, RequestOutcomes> inTraefik = new HashMap<>();
     private final int[] open;
-    private PoolShares inFile = PoolShares.NONE;
+    private PoolWeightAdjustments inFile = PoolWeightAdjustments.NONE;
     private Optional<LatencyComparison> race = Optional.empty();
     private double raceEnds;
     private int turn;
@@ -47,7 +47,7 @@ final class SimulatedNode {
         this.number = number;
         this.byProxy = byProxy;
         DiscoveredServices shop = DiscoveredServices.of(SHOP)
-                .by(byProxy ? EntryPointForwarding.HopKind.PROXY : EntryPointForwarding.HopKind.HEADERS)
+                .by(byProxy ? RouteForwardingPlan.HopKind.PROXY : RouteForwardingPlan.HopKind.HEADERS)
                 .guard(asked ? GuardMiddlewareKind.NONE : GuardMiddlewareKind.LOGIN);
         for (int node = 0; node < nodes; node++) {
             String edge = "https://10.8.0." + (node + 1);
@@ -91,7 +91,7 @@ final class SimulatedNode {
     }
 
     private double load(int node) {
-        WeightShare share = byProxy ? pool.shares().lowered().get(id(node)) : null;
+        ReducedWeight share = byProxy ? pool.shares().lowered().get(id(node)) : null;
         int weight = share == null ? 100 : share.percent().points();
         return weight <= 5 ? Double.MAX_VALUE : open[node] == 0 ? 0 : (open[node] + 1.0) / weight;
     }
@@ -139,7 +139,7 @@ final class SimulatedNode {
             waiting.put(id(node), new ResponseCounts(0, 0, 0, open[node]));
         }
         pool.step(
-                new WeightedPool.Facts(
+                new PoolWeightTracker.Facts(
                         twins,
                         Map.of(),
                         Set.of(),

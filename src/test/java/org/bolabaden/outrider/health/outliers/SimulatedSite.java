@@ -16,12 +16,12 @@ import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 import org.bolabaden.outrider.health.weights.WeightController;
-import org.bolabaden.outrider.health.weights.WeightShare;
+import org.bolabaden.outrider.health.weights.ReducedWeight;
 
 /** One site behind a proxy that deals requests by weight and in turn, with an {@link OutlierDetector} that looks once a second. */
 final class SimulatedSite {
     private final OutlierDetector watch = new OutlierDetector();
-    private final WeightedPool steered = new WeightedPool(Instant.EPOCH);
+    private final PoolWeightTracker steered = new PoolWeightTracker(Instant.EPOCH);
     private final List<Backend> backends;
     private final Map<Backend, Integer> credit = new HashMap<>();
     private final Set<Backend> down = new HashSet<>();
@@ -68,7 +68,7 @@ final class SimulatedSite {
         EligibleBackends twins = new EligibleBackends(TestBackends.service(backends), up().toList(), Set.of());
         watch.judge(twins, now);
         steered.step(
-                new WeightedPool.Facts(
+                new PoolWeightTracker.Facts(
                         twins,
                         watch.suspicions(),
                         Set.of(),
@@ -81,7 +81,7 @@ final class SimulatedSite {
                 now);
         everEjected.addAll(report().ejected().keySet());
         if (watch.wantsFrontPages()) {
-            watch.take(new FrontPageProbes(
+            watch.take(new FrontPageProbeResults(
                     now,
                     frontPageFailsAt.stream().collect(Collectors.toMap(Backend::id, _ -> "GET / answers 500")),
                     up().filter(one -> !frontPageFailsAt.contains(one))
@@ -101,7 +101,7 @@ final class SimulatedSite {
                 : serving;
         int total = 0;
         for (Backend backend : pool) {
-            WeightShare share = steered.shares().lowered().get(backend.id());
+            ReducedWeight share = steered.shares().lowered().get(backend.id());
             int weight = share == null ? 100 : share.percent().points();
             credit.merge(backend, weight, Integer::sum);
             total += weight;

@@ -90,7 +90,7 @@ class MixedRolePoolDetectorTest {
 
             write("redis-main", "port: 6379, " + line, replica.port(), primary.port());
             assertThat(afterChecks(Duration.ZERO)).isEmpty();
-            assertThat(RedisPools.warnings(registry)).isEmpty();
+            assertThat(RedisPoolHeuristics.warnings(registry)).isEmpty();
         }
     }
 
@@ -105,7 +105,7 @@ class MixedRolePoolDetectorTest {
             }
 
             assertThat(asked).hasSize(4);
-            assertThat(RedisPools.warnings(registry)).isEmpty();
+            assertThat(RedisPoolHeuristics.warnings(registry)).isEmpty();
         }
     }
 
@@ -116,7 +116,7 @@ class MixedRolePoolDetectorTest {
         write(name, "port: " + port, 7001, 7002);
 
         assertThat(registry.services().values())
-                .allMatch(service -> RedisPools.askable(service).isEmpty());
-        assertThat(RedisPools.warnings(registry)).hasSize(warnings).allMatch(line -> line.contains("primary: "));
+                .allMatch(service -> RedisPoolHeuristics.askable(service).isEmpty());
+        assertThat(RedisPoolHeuristics.warnings(registry)).hasSize(warnings).allMatch(line -> line.contains("primary: "));
     }
 }

@@ -7,7 +7,7 @@ import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.SE
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.health.sentinel.answers.PrimaryFacts;
+import org.bolabaden.outrider.health.sentinel.answers.PrimaryServerInfo;
 import org.bolabaden.outrider.health.sentinel.answers.ServerInfo;
 import org.bolabaden.outrider.health.sentinel.decision.FailoverFixture;
 import org.bolabaden.outrider.support.observe.Event;
@@ -18,8 +18,8 @@ class DataLossWatchTest {
     private final DataLossWatch watch = new DataLossWatch();
 
     private List<String> look(String runId, long keys, boolean appendOnly, Optional<Boolean> snapshots) {
-        PrimaryFacts facts =
-                PrimaryFacts.NONE.withSnapshots(snapshots).withInfo(new ServerInfo(runId, keys, appendOnly));
+        PrimaryServerInfo facts =
+                PrimaryServerInfo.NONE.withSnapshots(snapshots).withInfo(new ServerInfo(runId, keys, appendOnly));
         return watch
                 .look(
                         new PrimaryTracker.Snapshot(Map.of(SERVICE, scene.follower())),

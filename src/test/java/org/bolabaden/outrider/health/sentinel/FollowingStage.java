@@ -18,7 +18,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
-import org.bolabaden.outrider.config.registry.PrimarySource;
+import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -44,11 +44,11 @@ final class FollowingStage implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     private final SentinelConnector connector = new SentinelConnector(vertx);
     private final List<Told> told = new CopyOnWriteArrayList<>();
-    private final PrimaryStage stage;
+    private final PrimaryTrackingStage stage;
 
     private FollowingStage(
             Path state, Consumer<Map<ServiceName, Primary>> watcher, List<SinglePrimaryService> watches) {
-        stage = new PrimaryStage(
+        stage = new PrimaryTrackingStage(
                 connector,
                 state,
                 AllowedAddressPolicy.ANY,
@@ -116,7 +116,7 @@ final class FollowingStage implements AutoCloseable {
                 tls,
                 tls,
                 Optional.empty());
-        return new SinglePrimaryService(SERVICE, new PrimarySource.Sentinels(settings), listed(listed));
+        return new SinglePrimaryService(SERVICE, new PrimaryDetectionMethod.Sentinels(settings), listed(listed));
     }
 
     static Map<Endpoint, BackendId> listed(List<RedisProcess> servers) {
@@ -142,7 +142,7 @@ final class FollowingStage implements AutoCloseable {
         return login.map(one -> new LoginCredentials(one.user(), file));
     }
 
-    PrimaryStage stage() {
+    PrimaryTrackingStage stage() {
         return stage;
     }
 

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.health.sentinel.answers.ReplyParser;
 import org.bolabaden.outrider.health.sentinel.answers.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.answers.SentinelEventParser;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
-import org.bolabaden.outrider.health.sentinel.sessions.SentinelFacts;
+import org.bolabaden.outrider.health.sentinel.sessions.SentinelReadinessInfo;
 
 /** What sentinels publish and answer, what Redis servers answer to ROLE and INFO, and what is remembered of both. */
 public final class HostileSentinels {
@@ -71,7 +71,7 @@ public final class HostileSentinels {
         Optional<MasterView> master =
                 ReplyParser.master(ReplyParser.pairs(words), words.subList(0, Math.min(2, words.size())));
         master.ifPresent(
-                view -> SentinelFacts.of(view, ReplyParser.pairs(words), Optional.of(several), several, false));
+                view -> SentinelReadinessInfo.of(view, ReplyParser.pairs(words), Optional.of(several), several, false));
         return Reading.of(role.isPresent()
                 || tilt.isPresent()
                 || least.isPresent()

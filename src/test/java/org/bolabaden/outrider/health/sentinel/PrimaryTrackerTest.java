@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.PrimarySource;
+import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -56,7 +56,7 @@ class PrimaryTrackerTest {
     private static SinglePrimaryService following(String master) {
         return new SinglePrimaryService(
                 SERVICE,
-                new PrimarySource.Sentinels(new SentinelSettings(
+                new PrimaryDetectionMethod.Sentinels(new SentinelSettings(
                         master,
                         PLACES,
                         Optional.empty(),
@@ -126,7 +126,7 @@ class PrimaryTrackerTest {
 
     @Test
     void aServiceWhosePrimaryIsNamedByHandOffersItAlways() {
-        follow(new SinglePrimaryService(SERVICE, new PrimarySource.Named(id(B)), LISTED));
+        follow(new SinglePrimaryService(SERVICE, new PrimaryDetectionMethod.Named(id(B)), LISTED));
 
         assertThat(primary().offered()).contains(id(B));
         assertThat(board.snapshot().memory()).isEqualTo(PrimaryStateFile.NONE);
@@ -271,11 +271,11 @@ class PrimaryTrackerTest {
 
     private static SinglePrimaryService byRole() {
         return new SinglePrimaryService(
-                SERVICE, new PrimarySource.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF), LISTED);
+                SERVICE, new PrimaryDetectionMethod.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF), LISTED);
     }
 
     private static SinglePrimaryService byHand(Endpoint backend) {
-        return new SinglePrimaryService(SERVICE, new PrimarySource.Named(id(backend)), LISTED);
+        return new SinglePrimaryService(SERVICE, new PrimaryDetectionMethod.Named(id(backend)), LISTED);
     }
 
     private void oneMaster() {

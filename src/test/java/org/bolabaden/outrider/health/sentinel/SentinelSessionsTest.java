@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.bolabaden.outrider.config.registry.PrimarySource;
+import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
@@ -183,7 +183,7 @@ class SentinelSessionsTest {
                 HealthCheckTlsSettings.OFF,
                 Optional.empty());
         return new org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService(
-                FollowingStage.SERVICE, new PrimarySource.Sentinels(settings), FollowingStage.listed(fleet.redis()));
+                FollowingStage.SERVICE, new PrimaryDetectionMethod.Sentinels(settings), FollowingStage.listed(fleet.redis()));
     }
 
     @Test
@@ -281,7 +281,7 @@ class SentinelSessionsTest {
                     directory,
                     new org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService(
                             FollowingStage.SERVICE,
-                            new PrimarySource.Sentinels(settings),
+                            new PrimaryDetectionMethod.Sentinels(settings),
                             FollowingStage.listed(fleet.redis())))) {
                 following.awaitEvent("sentinel_primary_unresolved");
 

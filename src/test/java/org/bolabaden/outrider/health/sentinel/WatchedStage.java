@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.awaitility.core.ConditionTimeoutException;
-import org.bolabaden.outrider.config.registry.PrimarySource;
+import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
@@ -59,7 +59,7 @@ final class WatchedStage implements AutoCloseable {
                 HealthCheckTlsSettings.OFF,
                 isolation);
         SinglePrimaryService watch = new SinglePrimaryService(
-                FollowingStage.SERVICE, new PrimarySource.Sentinels(settings), FollowingStage.listed(listed));
+                FollowingStage.SERVICE, new PrimaryDetectionMethod.Sentinels(settings), FollowingStage.listed(listed));
         WatchedStage stage = new WatchedStage(state(directory), fleet, watch);
         stage.following.awaitOffered(fleet.primary());
         return stage;

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
+import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.Rules;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
@@ -21,13 +21,13 @@ class BackendHealthTest {
     private static final String SERVED = "10.0.0.99";
     private static final String CHECKED = "10.0.0.2";
     private static final Rules GUARDED =
-            new Rules(new Thresholds(2, 2), Optional.empty(), true, CheckFailurePolicy.FULL);
+            new Rules(new RiseFallThresholds(2, 2), Optional.empty(), true, CheckFailurePolicy.FULL);
 
     private static Instant at(long seconds) {
         return START.plusSeconds(seconds);
     }
 
-    private static ProbeResult result(Kind failure, ProbeTargetDetails seen, Instant when) {
+    private static ProbeResult result(Kind failure, ProbeResultDetails seen, Instant when) {
         return new ProbeResult(
                 when,
                 new ProbeResult.Timings(0, 2_000_000, 0, 0, 1),
@@ -38,7 +38,7 @@ class BackendHealthTest {
     }
 
     private static BackendHealth after(BackendHealth health, Kind failure, long seconds) {
-        return health.after(result(failure, ProbeTargetDetails.NOTHING, at(seconds)), at(seconds), GUARDED);
+        return health.after(result(failure, ProbeResultDetails.NOTHING, at(seconds)), at(seconds), GUARDED);
     }
 
     private static BackendHealth up() {
@@ -74,7 +74,7 @@ class BackendHealthTest {
                 Optional.empty(),
                 0);
         CheckFailurePolicy none = new CheckFailurePolicy(false, Optional.empty());
-        Rules unproven = new Rules(new Thresholds(3, 2), Optional.empty(), true, none);
+        Rules unproven = new Rules(new RiseFallThresholds(3, 2), Optional.empty(), true, none);
 
         for (BackendHealth before : new BackendHealth[] {up(), adopted(), BackendHealth.unverified(START)}) {
             BackendVerdict verdict = before.after(forbidden, at(1), unproven).verdict();
@@ -97,7 +97,7 @@ class BackendHealthTest {
 
     @Test
     void theLastCheckTellsUntilWhenTheCertificateIsValid() {
-        ProbeTargetDetails certificate = new ProbeTargetDetails(Optional.of(at(99)), Optional.empty(), false);
+        ProbeResultDetails certificate = new ProbeResultDetails(Optional.of(at(99)), Optional.empty(), false);
         BackendHealth seen = up().after(result(null, certificate, at(1)), at(1), GUARDED);
 
         assertThat(seen.certificateExpiry()).contains(at(99));

@@ -6,11 +6,11 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.settings.HealthRules.FlapDamping;
+import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSettings.FlapDamping;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
+import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.Rules;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.Transitions;
@@ -21,18 +21,18 @@ class BackendVerdictRulesTest {
     private static final Instant START = Instant.parse("2026-11-22T10:00:00Z");
     private static final InetAddress ADDRESS = InetAddress.ofLiteral("10.0.0.2");
     private static final Rules PLAIN =
-            new Rules(new Thresholds(3, 2), Optional.empty(), false, CheckFailurePolicy.FULL);
+            new Rules(new RiseFallThresholds(3, 2), Optional.empty(), false, CheckFailurePolicy.FULL);
     private static final Rules GUARDED =
-            new Rules(new Thresholds(2, 2), Optional.empty(), true, CheckFailurePolicy.FULL);
+            new Rules(new RiseFallThresholds(2, 2), Optional.empty(), true, CheckFailurePolicy.FULL);
     private static final Rules DAMPED =
-            new Rules(new Thresholds(1, 1), Optional.of(FlapDamping.DEFAULT), false, CheckFailurePolicy.FULL);
+            new Rules(new RiseFallThresholds(1, 1), Optional.of(FlapDamping.DEFAULT), false, CheckFailurePolicy.FULL);
 
     private static Instant at(double seconds) {
         return START.plusMillis(Math.round(seconds * 1_000));
     }
 
     private static BackendHealth after(
-            BackendHealth health, Kind failure, ProbeTargetDetails seen, double seconds, Rules rules) {
+            BackendHealth health, Kind failure, ProbeResultDetails seen, double seconds, Rules rules) {
         ProbeResult result = new ProbeResult(
                 at(seconds),
                 new ProbeResult.Timings(0, 1, 0, 0, 1),
@@ -44,11 +44,11 @@ class BackendVerdictRulesTest {
     }
 
     private static BackendHealth passed(BackendHealth health, double seconds, Rules rules) {
-        return after(health, null, ProbeTargetDetails.NOTHING, seconds, rules);
+        return after(health, null, ProbeResultDetails.NOTHING, seconds, rules);
     }
 
     private static BackendHealth failed(BackendHealth health, Kind failure, double seconds, Rules rules) {
-        return after(health, failure, ProbeTargetDetails.NOTHING, seconds, rules);
+        return after(health, failure, ProbeResultDetails.NOTHING, seconds, rules);
     }
 
     private static BackendHealth unknown() {
@@ -89,8 +89,8 @@ class BackendVerdictRulesTest {
 
     @Test
     void whatACommandSaidIsInTheReasonAndSilenceIsNot() {
-        ProbeTargetDetails words = new ProbeTargetDetails(Optional.empty(), Optional.of("disk full"), true);
-        ProbeTargetDetails wordless = new ProbeTargetDetails(Optional.empty(), Optional.of(""), true);
+        ProbeResultDetails words = new ProbeResultDetails(Optional.empty(), Optional.of("disk full"), true);
+        ProbeResultDetails wordless = new ProbeResultDetails(Optional.empty(), Optional.of(""), true);
 
         assertThat(after(unknown(), Kind.REFUSED, words, 0, PLAIN).verdict().reason())
                 .isEqualTo("its first check failed: refused (disk full)");

@@ -35,7 +35,7 @@ class BusyBackendDetectorTest implements OnDemandChecks {
             () -> 0.5,
             _ -> {},
             new NobodyElsewhere(),
-            CheckPacing.CLOSE,
+            RelaxedIntervalPolicy.CLOSE,
             this);
 
     @Override

@@ -12,7 +12,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.DoubleRange;
 import net.jqwik.api.constraints.LongRange;
-import org.bolabaden.outrider.config.registry.settings.HealthRules.SlowPace;
+import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSettings.SlowPace;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
 import org.junit.jupiter.api.Test;
 

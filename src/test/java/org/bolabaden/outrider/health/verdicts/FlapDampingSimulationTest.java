@@ -48,7 +48,7 @@ class FlapDampingSimulationTest {
                     random::nextDouble,
                     tally::count,
                     new NobodyElsewhere(),
-                    CheckPacing.CLOSE,
+                    RelaxedIntervalPolicy.CLOSE,
                     OnDemandChecks.NONE);
             board.replace(List.of(backend));
         }

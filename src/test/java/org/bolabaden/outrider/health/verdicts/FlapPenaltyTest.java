@@ -12,7 +12,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import org.bolabaden.outrider.config.registry.settings.HealthRules.FlapDamping;
+import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSettings.FlapDamping;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
 import org.bolabaden.outrider.health.verdicts.FlapPenalty.Step;
 import org.junit.jupiter.api.Test;

@@ -32,7 +32,7 @@ class HealthEventsTest {
             () -> 0.5,
             change -> events.of(change).ifPresent(told::add),
             new NobodyElsewhere(),
-            CheckPacing.CLOSE,
+            RelaxedIntervalPolicy.CLOSE,
             OnDemandChecks.NONE);
 
     HealthEventsTest() {

@@ -10,7 +10,7 @@ import net.jqwik.api.constraints.Size;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
 
 class HealthStatePropertyTest {
-    private static State after(State state, List<Boolean> checks, Thresholds thresholds) {
+    private static State after(State state, List<Boolean> checks, RiseFallThresholds thresholds) {
         State now = state;
         for (boolean passed : checks) {
             now = now.next(passed, thresholds);
@@ -19,7 +19,7 @@ class HealthStatePropertyTest {
     }
 
     /** The rule said in one sentence instead of as a machine: the last decisive run of equal results decides. */
-    private static BackendVerdict.Status byTheBook(List<Boolean> checks, Thresholds thresholds) {
+    private static BackendVerdict.Status byTheBook(List<Boolean> checks, RiseFallThresholds thresholds) {
         BackendVerdict.Status status = BackendVerdict.Status.UNVERIFIED;
         int run = 0;
         for (int i = 0; i < checks.size(); i++) {
@@ -37,7 +37,7 @@ class HealthStatePropertyTest {
             @ForAll @Size(max = 60) List<Boolean> checks,
             @ForAll @IntRange(min = 1, max = 6) int fall,
             @ForAll @IntRange(min = 1, max = 6) int rise) {
-        Thresholds thresholds = new Thresholds(fall, rise);
+        RiseFallThresholds thresholds = new RiseFallThresholds(fall, rise);
 
         State state = after(new State.Unverified(), checks, thresholds);
 
@@ -47,7 +47,7 @@ class HealthStatePropertyTest {
     @Property
     void fewerFailuresThanFallNeverTakeABackendOut(
             @ForAll @IntRange(min = 2, max = 10) int fall, @ForAll @Size(max = 40) List<Boolean> pattern) {
-        Thresholds thresholds = new Thresholds(fall, 2);
+        RiseFallThresholds thresholds = new RiseFallThresholds(fall, 2);
         State state = new State.Up();
         int failures = 0;
         for (boolean passed : pattern) {
@@ -64,7 +64,7 @@ class HealthStatePropertyTest {
             @ForAll @Size(max = 40) List<Boolean> checks,
             @ForAll @IntRange(min = 1, max = 5) int fall,
             @ForAll @IntRange(min = 1, max = 5) int rise) {
-        Thresholds thresholds = new Thresholds(fall, rise);
+        RiseFallThresholds thresholds = new RiseFallThresholds(fall, rise);
         State state = after(new State.Unverified(), checks, thresholds);
 
         boolean lastAgainstVerdict =

@@ -6,7 +6,7 @@ import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
 import org.junit.jupiter.api.Test;
 
 class HealthStateTest {
-    private static final Thresholds DEFAULT = new Thresholds(3, 2);
+    private static final RiseFallThresholds DEFAULT = new RiseFallThresholds(3, 2);
 
     @Test
     void aBackendThatFailsThreeTimesLeavesRotation() {

@@ -28,7 +28,7 @@ class HealthTrackerTest {
     private static final Instant NOW = Instant.parse("2026-11-22T10:00:00Z");
     private static final Backend BACKEND = peer("redis", "node2", 6379);
     private static final Judgement JUDGEMENT = new Judgement(
-            new Thresholds(3, 2),
+            new RiseFallThresholds(3, 2),
             new CheckInterval(Duration.ofMillis(250), 0, Optional.empty()),
             Optional.empty(),
             true);
@@ -86,13 +86,13 @@ class HealthTrackerTest {
     void theSummaryIsMadeAgainOnlyAfterAChange() {
         Registry registry = TestBackends.registry(TestBackends.service(BACKEND));
         board.replace(List.of(BACKEND));
-        assertThat(board.summary(registry)).isEqualTo(new StatusSummary(1, Map.of(BACKEND.id(), Status.UNVERIFIED)));
+        assertThat(board.summary(registry)).isEqualTo(new BackendStatusSummary(1, Map.of(BACKEND.id(), Status.UNVERIFIED)));
 
         board.adopt(SERVING);
         assertThat(board.summary(registry).notUp()).isEmpty();
 
         passed();
-        StatusSummary quiet = board.summary(registry);
+        BackendStatusSummary quiet = board.summary(registry);
         passed();
         assertThat(board.summary(registry)).isSameAs(quiet);
 
@@ -103,7 +103,7 @@ class HealthTrackerTest {
 
         board.replace(List.of());
         assertThat(board.summary(registry).notUp()).isEqualTo(Map.of(BACKEND.id(), Status.UNVERIFIED));
-        assertThat(board.summary(Registry.EMPTY)).isEqualTo(new StatusSummary(0, Map.of()));
+        assertThat(board.summary(Registry.EMPTY)).isEqualTo(new BackendStatusSummary(0, Map.of()));
     }
 
     @Test
@@ -165,7 +165,7 @@ class HealthTrackerTest {
     void otherThresholdsCountFromTheNextCheckOn() {
         board.replace(List.of(BACKEND));
         board.adopt(SERVING);
-        board.configure(new Judgement(new Thresholds(1, 1), JUDGEMENT.cadence(), Optional.empty(), true));
+        board.configure(new Judgement(new RiseFallThresholds(1, 1), JUDGEMENT.cadence(), Optional.empty(), true));
 
         refused();
 

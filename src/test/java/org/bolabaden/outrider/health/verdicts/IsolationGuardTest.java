@@ -12,7 +12,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.DoubleRange;
 import net.jqwik.api.constraints.IntRange;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.settings.HealthRules;
+import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.HealthChecks;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
@@ -32,7 +32,7 @@ class IsolationGuardTest {
     }
 
     private static Judgement judgement(int fall, boolean guarded) {
-        return new Judgement(new Thresholds(fall, 2), CADENCE, Optional.empty(), guarded);
+        return new Judgement(new RiseFallThresholds(fall, 2), CADENCE, Optional.empty(), guarded);
     }
 
     private static Status status(SimulatedNetwork network, Backend backend) {
@@ -283,6 +283,6 @@ class IsolationGuardTest {
     @Test
     void theDefaultSettingsGuard() {
         assertThat(Judgement.of(HealthChecks.DEFAULT).guarded()).isTrue();
-        assertThat(HealthRules.DEFAULT.isolation()).isPresent();
+        assertThat(HealthCheckDampingSettings.DEFAULT.isolation()).isPresent();
     }
 }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
-import org.bolabaden.outrider.config.registry.checks.StatusRanges;
+import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NeverPassedTest {
     private static final Instant NOW = Instant.parse("2026-11-22T10:00:00Z");
     private static final Judgement JUDGEMENT = new Judgement(
-            new Thresholds(3, 2),
+            new RiseFallThresholds(3, 2),
             new CheckInterval(Duration.ofMillis(250), 0, Optional.empty()),
             Optional.empty(),
             false);
@@ -45,14 +45,14 @@ class NeverPassedTest {
             () -> 0.5,
             changes::add,
             new NobodyElsewhere(),
-            CheckPacing.CLOSE,
+            RelaxedIntervalPolicy.CLOSE,
             OnDemandChecks.NONE);
 
     private static Backend asked(Backend backend, String path) {
         Check check = new Check.Http(
                 new Check.Common(backend.check().schedule()),
                 new Check.Http.Request("GET", path, Optional.empty(), Map.of()),
-                Check.Http.Expectation.of(StatusRanges.DEFAULT, Optional.empty()),
+                Check.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.empty()),
                 Optional.empty(),
                 HttpVersion.HTTP_1_1);
         return new Backend(

@@ -7,13 +7,13 @@ import java.util.Optional;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
+import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 import org.junit.jupiter.api.Test;
 
 class ReachabilityEvidenceTest {
-    private static final ProbeTargetDetails SAID = new ProbeTargetDetails(Optional.empty(), Optional.of("OK"), true);
+    private static final ProbeResultDetails SAID = new ProbeResultDetails(Optional.empty(), Optional.of("OK"), true);
 
-    private static ProbeResult result(Kind failure, ProbeTargetDetails observed) {
+    private static ProbeResult result(Kind failure, ProbeResultDetails observed) {
         return new ProbeResult(
                 Instant.EPOCH,
                 new ProbeResult.Timings(0, 0, 0, 0, 1),
@@ -29,10 +29,10 @@ class ReachabilityEvidenceTest {
 
     @Test
     void whoAnswersInWhateverWayWasHeard() {
-        assertThat(evidence(result(null, ProbeTargetDetails.NOTHING))).isPresent();
-        assertThat(evidence(result(Kind.REFUSED, ProbeTargetDetails.NOTHING))).isPresent();
-        assertThat(evidence(result(Kind.STATUS, ProbeTargetDetails.NOTHING))).isPresent();
-        assertThat(evidence(result(Kind.CONNECT_TIMEOUT, ProbeTargetDetails.NOTHING)))
+        assertThat(evidence(result(null, ProbeResultDetails.NOTHING))).isPresent();
+        assertThat(evidence(result(Kind.REFUSED, ProbeResultDetails.NOTHING))).isPresent();
+        assertThat(evidence(result(Kind.STATUS, ProbeResultDetails.NOTHING))).isPresent();
+        assertThat(evidence(result(Kind.CONNECT_TIMEOUT, ProbeResultDetails.NOTHING)))
                 .isEmpty();
     }
 
@@ -47,7 +47,7 @@ class ReachabilityEvidenceTest {
         assertThat(ReachabilityEvidence.silent(result(Kind.EXEC, SAID))).isTrue();
         assertThat(ReachabilityEvidence.silent(result(Kind.RESPONSE_TIMEOUT, SAID)))
                 .isTrue();
-        assertThat(ReachabilityEvidence.silent(result(Kind.RESPONSE_TIMEOUT, ProbeTargetDetails.NOTHING)))
+        assertThat(ReachabilityEvidence.silent(result(Kind.RESPONSE_TIMEOUT, ProbeResultDetails.NOTHING)))
                 .isFalse();
         assertThat(ReachabilityEvidence.silent(result(null, SAID))).isFalse();
     }
@@ -64,7 +64,7 @@ class ReachabilityEvidenceTest {
 
         assertThat(ReachabilityEvidence.of("node2", connected, finished))
                 .contains(new ReachabilityEvidence("node2", Instant.EPOCH, Instant.EPOCH.plusMillis(1)));
-        assertThat(ReachabilityEvidence.of("node2", result(Kind.REFUSED, ProbeTargetDetails.NOTHING), finished))
+        assertThat(ReachabilityEvidence.of("node2", result(Kind.REFUSED, ProbeResultDetails.NOTHING), finished))
                 .contains(new ReachabilityEvidence("node2", Instant.EPOCH, finished));
     }
 }

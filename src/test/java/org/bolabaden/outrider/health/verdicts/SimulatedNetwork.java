@@ -75,7 +75,7 @@ final class SimulatedNetwork implements ReachabilityCheck {
                 random::nextDouble,
                 this::changed,
                 this,
-                CheckPacing.CLOSE,
+                RelaxedIntervalPolicy.CLOSE,
                 OnDemandChecks.NONE);
         board.replace(backends);
         backends.forEach(backend -> {

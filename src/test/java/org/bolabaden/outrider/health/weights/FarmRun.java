@@ -26,7 +26,7 @@ public final class FarmRun {
     private record Answer(double at, Farm.Request request, int server, boolean failed) {}
 
     /** The first balancer at one step. */
-    record Moment(double at, int[] weights, PoolShares shares) {}
+    record Moment(double at, int[] weights, PoolWeightAdjustments shares) {}
 
     private FarmRun(Farm farm, boolean firstIsLocal) {
         this.farm = farm;
@@ -60,7 +60,7 @@ public final class FarmRun {
         for (Farm.Request request : all) {
             for (; nextStep <= request.at(); nextStep += pace) {
                 answerUntil(nextStep);
-                List<PoolShares> decided = balancers.stream()
+                List<PoolWeightAdjustments> decided = balancers.stream()
                         .map(one -> one.step(Duration.ofMillis(Math.round(pace * 1e3))))
                         .toList();
                 moments.add(new Moment(nextStep, balancers.getFirst().weights(), decided.getFirst()));

@@ -85,13 +85,13 @@ class FastServersTest {
                 0);
     }
 
-    private Map<BackendId, WeightShare> aMinuteOf(PoolMember... eachSecond) {
-        PoolShares last = PoolShares.NONE;
+    private Map<BackendId, ReducedWeight> aMinuteOf(PoolMember... eachSecond) {
+        PoolWeightAdjustments last = PoolWeightAdjustments.NONE;
         for (int second = 0; second < 60; second++) {
             last = controller.step(
                     List.of(eachSecond),
                     SimulatedBalancer.DEFAULTS,
-                    LocalQueue.UNWATCHED,
+                    LocalQueueingEvidence.UNWATCHED,
                     Duration.ofSeconds(1),
                     Duration.ZERO);
         }

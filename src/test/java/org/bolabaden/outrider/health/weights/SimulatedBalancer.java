@@ -4,22 +4,22 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.apply.haproxy.traffic.SlidingMean;
+import org.bolabaden.outrider.apply.haproxy.traffic.ResponseTimeMovingAverage;
 import org.bolabaden.outrider.config.registry.TestBackends;
-import org.bolabaden.outrider.config.registry.settings.PoolRules;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.observe.ResponseTimes;
 
 /** A HAProxy as far as weights go, with its rounded sliding means, and the controller that reads them. */
 final class SimulatedBalancer {
     static final WeightController.Rules DEFAULTS =
-            new WeightController.Rules(Optional.of(PoolRules.LatencyWeights.DEFAULT.floor()), true);
+            new WeightController.Rules(Optional.of(LoadBalancingSettings.LatencyWeights.DEFAULT.floor()), true);
 
     private final WeightController controller = new WeightController();
     private final List<Server> servers;
     private final boolean leastconn;
     private final boolean firstIsLocal;
-    private PoolShares decided = PoolShares.NONE;
+    private PoolWeightAdjustments decided = PoolWeightAdjustments.NONE;
 
     private static final class Server {
         BackendId id;
@@ -29,14 +29,14 @@ final class SimulatedBalancer {
         long responses;
         long failed;
         long sum;
-        SlidingMean read = SlidingMean.NONE;
+        ResponseTimeMovingAverage read = ResponseTimeMovingAverage.NONE;
 
         Server(int number) {
             id = TestBackends.peer("shop", "node" + number, 80).id();
         }
 
         PoolMember news(boolean local, boolean tellsWaiting) {
-            SlidingMean now = new SlidingMean(responses, 0, Math.ceilDiv(sum, Math.clamp(responses, 1, 512)));
+            ResponseTimeMovingAverage now = new ResponseTimeMovingAverage(responses, 0, Math.ceilDiv(sum, Math.clamp(responses, 1, 512)));
             ResponseTimes times = now.since(read, 0, 1);
             PoolMember news = new PoolMember(
                     id,
@@ -91,15 +91,15 @@ final class SimulatedBalancer {
     }
 
     /** Makes a step. A slow proxy, as Traefik is, tells of no waiting requests, and takes the weights one step late. */
-    PoolShares step(Duration elapsed) {
+    PoolWeightAdjustments step(Duration elapsed) {
         boolean prompt = elapsed.toSeconds() < 2;
-        PoolShares before = decided;
+        PoolWeightAdjustments before = decided;
         List<PoolMember> news = servers.stream()
                 .map(server -> server.news(firstIsLocal && server == servers.getFirst(), prompt))
                 .toList();
-        decided = controller.step(news, DEFAULTS, LocalQueue.UNWATCHED, elapsed, Duration.ZERO);
+        decided = controller.step(news, DEFAULTS, LocalQueueingEvidence.UNWATCHED, elapsed, Duration.ZERO);
         for (Server server : servers) {
-            WeightShare share = (prompt ? decided : before).lowered().get(server.id);
+            ReducedWeight share = (prompt ? decided : before).lowered().get(server.id);
             server.weight = share == null ? 100 : share.percent().points();
         }
         return decided;

@@ -41,7 +41,7 @@ class WeightControllerTest {
 
         assertThat(meanWeight(run, 16, 50)).isBetween(2.0, 15.0);
         assertThat(meanWeight(run, 50, 52)).as("gently").isLessThan(50);
-        assertThat(run.between(80, 120)).allMatch(moment -> moment.shares().equals(PoolShares.NONE));
+        assertThat(run.between(80, 120)).allMatch(moment -> moment.shares().equals(PoolWeightAdjustments.NONE));
     }
 
     @Test
@@ -92,7 +92,7 @@ class WeightControllerTest {
 
         assertThat(run.between(35, 50))
                 .allMatch(moment -> moment.shares().overloaded().isPresent());
-        assertThat(run.between(70, 120)).allMatch(moment -> moment.shares().equals(PoolShares.NONE));
+        assertThat(run.between(70, 120)).allMatch(moment -> moment.shares().equals(PoolWeightAdjustments.NONE));
     }
 
     @ParameterizedTest
@@ -134,10 +134,10 @@ class WeightControllerTest {
                 0);
     }
 
-    private static Map<BackendId, WeightShare> afterAMinute(WeightController.Rules rules, PoolMember... eachSecond) {
+    private static Map<BackendId, ReducedWeight> afterAMinute(WeightController.Rules rules, PoolMember... eachSecond) {
         WeightController controller = new WeightController();
         return Stream.generate(() -> controller.step(
-                        List.of(eachSecond), rules, LocalQueue.UNWATCHED, Duration.ofSeconds(1), Duration.ZERO))
+                        List.of(eachSecond), rules, LocalQueueingEvidence.UNWATCHED, Duration.ofSeconds(1), Duration.ZERO))
                 .limit(60)
                 .toList()
                 .getLast()
@@ -150,7 +150,7 @@ class WeightControllerTest {
                         new WeightController.Rules(Optional.of(new Percent(25)), true),
                         hundred(ONE, 0.26, 0, 0),
                         hundred(TWO, 0.052, 0, 0)))
-                .isEqualTo(Map.of(ONE, new WeightShare(new Percent(25), "slow: 260 ms, the others 52 ms")));
+                .isEqualTo(Map.of(ONE, new ReducedWeight(new Percent(25), "slow: 260 ms, the others 52 ms")));
     }
 
     @Test

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -42,7 +42,7 @@ class DnsPresenceCheckTest {
     private void awaitMissing(Set<String> served, String... missing) {
         await().atMost(Duration.ofMinutes(1)).pollInSameThread().untilAsserted(() -> {
             lookups.follow(served);
-            assertThat(lookups.faults()).extracting(HostNameFault::host).containsExactly(missing);
+            assertThat(lookups.faults()).extracting(SiteRequestPathFault::host).containsExactly(missing);
         });
     }
 

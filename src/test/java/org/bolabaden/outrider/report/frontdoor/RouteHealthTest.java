@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
-import org.bolabaden.outrider.health.outliers.SiteErrors;
+import org.bolabaden.outrider.health.outliers.SiteWideErrorRate;
 import org.bolabaden.outrider.report.frontdoor.ProxyRoute.Trait;
 import org.bolabaden.outrider.report.frontdoor.SiteProbeResult.Kind;
 import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
@@ -37,8 +37,8 @@ class RouteHealthTest {
             SHOP.endingAt(new ProbedApplication("shop@docker", List.of(AT_CONTAINER), List.of(), Optional.empty()));
     private static final SiteProbeResult NO_DATABASE = answer(500, "no database");
     private static final SiteProbeResult LOGIN = answer(401, "");
-    private static final Optional<SiteErrors> ALL_FAIL =
-            Optional.of(new SiteErrors(true, true, "12 of 12 requests failed"));
+    private static final Optional<SiteWideErrorRate> ALL_FAIL =
+            Optional.of(new SiteWideErrorRate(true, true, "12 of 12 requests failed"));
     private static final SiteProbeResult SERVED = answer(200, "");
     private static final SiteProbeResult BAD_GATEWAY = answer(502, "Bad Gateway");
     private static final SiteProbeResult REFUSED = SiteProbeResult.without(Kind.REFUSED, "is refused");
@@ -116,7 +116,7 @@ class RouteHealthTest {
     void theHostsOfOneApplicationShareItsRequestAndFailTogether() {
         List<RouteHealth> hosts =
                 Stream.generate(() -> new RouteHealth(OWN, now)).limit(3).toList();
-        RetryRateLimit pace = new RetryRateLimit();
+        ProbeRetryRateLimit pace = new ProbeRetryRateLimit();
 
         runAll(hosts, pace, 601, SERVED);
 
@@ -416,7 +416,7 @@ class RouteHealthTest {
     void waysThatFailTogetherTakeTurnsAndRecoverTogether() {
         List<RouteHealth> all =
                 Stream.generate(() -> new RouteHealth(SHOP, now)).limit(200).toList();
-        RetryRateLimit pace = new RetryRateLimit();
+        ProbeRetryRateLimit pace = new ProbeRetryRateLimit();
         assertThat(runAll(all, pace, 10, BAD_GATEWAY)).containsOnly(Result.FAILED);
         requests = 0;
 
@@ -426,7 +426,7 @@ class RouteHealthTest {
         assertThat(runAll(all, pace, 4, SERVED)).containsOnly(Result.ANSWERED);
     }
 
-    private List<Result> runAll(List<RouteHealth> all, RetryRateLimit pace, int seconds, SiteProbeResult answer) {
+    private List<Result> runAll(List<RouteHealth> all, ProbeRetryRateLimit pace, int seconds, SiteProbeResult answer) {
         List<Result> results = List.of();
         for (int second = 0; second < seconds; second++) {
             new IdleProbeSchedule(all).repeat(now);

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.report.frontdoor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Set;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.report.frontdoor.RouterTable.Fate;
 import org.junit.jupiter.api.Test;
@@ -20,9 +20,9 @@ class RouterTableTest {
     }
 
     private static Fate fateIn(String yaml) {
-        TraefikConfig config = FileAdapter.read("routers.yaml", yaml);
+        TraefikConfig config = FileConfigParser.read("routers.yaml", yaml);
         return new RouterTable(config.http().routers().values(), config)
-                .fate(new ServedName("shop.example.org", "shop.example.org", "/", true, Set.of("web", "websecure")));
+                .fate(new ServedHostName("shop.example.org", "shop.example.org", "/", true, Set.of("web", "websecure")));
     }
 
     @Test

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
@@ -80,8 +80,8 @@ public final class SimulatedWays {
 
     private static TraefikRouteFinder traefik(PlanUpdate update, TraefikConfig labels, TraefikConfig loaded) {
         RouterTable table = new RouterTable(loaded.http().routers().values(), labels);
-        Map<ServedName, RouterTable.Fate> fates = new HashMap<>();
-        ServedName.of(update.plan(), update.running().settings().traefik())
+        Map<ServedHostName, RouterTable.Fate> fates = new HashMap<>();
+        ServedHostName.of(update.plan(), update.running().settings().traefik())
                 .forEach(name -> fates.put(name, table.fate(name)));
         Set<String> passingOn =
                 PassthroughRouters.passingOn(loaded.tcp().routers().values());
@@ -98,7 +98,7 @@ public final class SimulatedWays {
     private static Optional<HaproxyFrontends.Reading> haproxy(PlanUpdate update) {
         Map<ServiceName, String> backends = update.plan().services().values().stream()
                 .map(ServicePlan::service)
-                .filter(service -> service.section() == Section.TCP)
+                .filter(service -> service.section() == ServicesYamlSection.TCP)
                 .collect(Collectors.toMap(
                         Service::name, service -> service.name().value()));
         return update.running()

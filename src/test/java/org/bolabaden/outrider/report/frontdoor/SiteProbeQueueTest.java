@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
+import org.bolabaden.outrider.health.budget.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -68,7 +68,7 @@ class SiteProbeQueueTest {
     }
 
     private void ask(int sites, Duration patience) {
-        EdgeProbeBudget budget = new EdgeProbeBudget(() -> now);
+        TraefikProbeRateLimiter budget = new TraefikProbeRateLimiter(() -> now);
         budget.answered(Duration.ofMillis(400).toNanos());
         // By then the pause between two requests is short.
         now += Duration.ofMillis(7_900).toNanos();

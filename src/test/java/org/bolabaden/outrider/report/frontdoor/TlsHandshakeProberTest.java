@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.certificates.TestAuthority;
-import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
+import org.bolabaden.outrider.health.budget.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.report.frontdoor.TlsHandshakeProber.Target;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,7 +35,7 @@ class TlsHandshakeProberTest {
     private final Map<Target, PresentedChain> shown = new HashMap<>();
     private final List<Target> asked = new ArrayList<>();
     private long now;
-    private final EdgeProbeBudget budget = new EdgeProbeBudget(() -> now);
+    private final TraefikProbeRateLimiter budget = new TraefikProbeRateLimiter(() -> now);
     private final TlsHandshakeProber handshakes = new TlsHandshakeProber(this::handshake, budget, () -> now);
 
     @BeforeAll

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
-import org.bolabaden.outrider.fleet.peers.ReceiverReport;
+import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -48,7 +48,7 @@ final class SharedPhone {
         private final SenderStagger turn;
         private NotificationTracker tracker;
         private List<Cause> causes = List.of();
-        private Map<String, ReceiverReport> heard = Map.of();
+        private Map<String, AlertDeliveryReport> heard = Map.of();
 
         Node(String name) {
             this.name = name;
@@ -76,7 +76,7 @@ final class SharedPhone {
                     .filter(peer -> peer != this && peer.runs && peer.shares && shares)
                     .collect(Collectors.toMap(
                             peer -> peer.name,
-                            peer -> new ReceiverReport("phone", peer.turn.ticket(), peer.tracker.delivered(now()))));
+                            peer -> new AlertDeliveryReport("phone", peer.turn.ticket(), peer.tracker.delivered(now()))));
         }
 
         private void work() {
@@ -86,7 +86,7 @@ final class SharedPhone {
                     causes,
                     Map.of("wiki", Condition.WELL, "shop", Condition.WELL),
                     nodes.stream().collect(Collectors.toMap(node -> node.name, node -> node.own)));
-            var _ = tracker.judged(new Alarms(verdict, _ -> false, crashed), now());
+            var _ = tracker.judged(new ActiveAlarms(verdict, _ -> false, crashed), now());
             tracker.compare(heard.values(), now());
             // A node that does not reach the phone hangs in its attempt, and stays announced.
             if (turn.take(tracker.due(now()), heard, now()) && reachesThePhone) {

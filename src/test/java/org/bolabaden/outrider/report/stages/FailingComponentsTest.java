@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.files.StateWriter;
+import org.bolabaden.outrider.support.files.MonitoredStateWriter;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
@@ -22,7 +22,7 @@ class FailingComponentsTest {
         try (EventLog events = new EventLog(
                 new EventJson("alder"), InstantSource.system(), new PrintStream(OutputStream.nullOutputStream()))) {
             FailingComponents parts = new FailingComponents(events, Stream::empty);
-            StateWriter disk = new StateWriter(events, "drains");
+            MonitoredStateWriter disk = new MonitoredStateWriter(events, "drains");
 
             disk.write(() -> {
                 throw new IOException("No space left on device");

@@ -11,9 +11,9 @@ import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.peers.CheckCountReports.Checked;
+import org.bolabaden.outrider.fleet.peers.SentProbeCountReports.Checked;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricKey;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,7 @@ class TraefikClientRequestsTest {
             TestBackends.service(TestBackends.peer("blog.test", "birch", 8080)));
     private final TraefikClientRequests visitors = new TraefikClientRequests();
     private final Map<String, RequestCounts> totals = new HashMap<>();
-    private Optional<TraefikConfig> traefik = Optional.of(FileAdapter.read("labels.yaml", """
+    private Optional<TraefikConfig> traefik = Optional.of(FileConfigParser.read("labels.yaml", """
             http:
               routers:
                 shop: {rule: 'Host(`shop.test`) || Host(`www.shop.test`)', service: shop}
@@ -169,7 +169,7 @@ class TraefikClientRequestsTest {
     @Test
     void theLastRequestsOfAContainerCountAfterItsRouterHasGone() {
         counts("shop@file", "shop@file", false, 10);
-        traefik = Optional.of(FileAdapter.read("labels.yaml", ""));
+        traefik = Optional.of(FileConfigParser.read("labels.yaml", ""));
         counts("shop@file", "shop@file", false, 3);
 
         assertThat(atRest()).isEqualTo(Map.of("shop.test", 13L));

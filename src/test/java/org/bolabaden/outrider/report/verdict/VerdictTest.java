@@ -14,7 +14,7 @@ import org.bolabaden.outrider.report.verdict.VerdictInput.Contact;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.junit.jupiter.api.Test;
@@ -39,7 +39,7 @@ class VerdictTest {
                 false,
                 NOW,
                 "tls:untrusted",
-                Optional.of(CheckFault.UNTRUSTED_CERTIFICATE));
+                Optional.of(NonBackendCheckFault.UNTRUSTED_CERTIFICATE));
     }
 
     private static VerdictInput.OfService site(String name, VerdictInput.OfBackend... backends) {
@@ -65,7 +65,7 @@ class VerdictTest {
     private static VerdictInput.OfName fails(String host, RequestPathStep step, boolean outage, String... services) {
         RequestPathStepFault fault = new RequestPathStepFault(
                 step, step.word(), "no " + step.word(), "why " + step.word(), "mend " + step.word(), outage);
-        return new VerdictInput.OfName(new HostNameFault(host, fault), "b", List.of(services));
+        return new VerdictInput.OfName(new SiteRequestPathFault(host, fault), "b", List.of(services));
     }
 
     private static Verdict of(List<VerdictInput.OfName> names, VerdictInput.OfService... services) {
@@ -113,7 +113,7 @@ class VerdictTest {
     void aCertificateThatIsOnItsWayDoesNotHideTheFaultOfItsContainer() {
         RequestPathStepFault ordering = new RequestPathStepFault(
                 RequestPathStep.CERTIFICATE, RequestPathStepFault.AWAITED, "no certificate yet", "", "wait", false);
-        VerdictInput.OfName awaited = new VerdictInput.OfName(new HostNameFault("www", ordering), "a", List.of("www"));
+        VerdictInput.OfName awaited = new VerdictInput.OfName(new SiteRequestPathFault("www", ordering), "a", List.of("www"));
 
         Verdict verdict = of(
                 List.of(awaited, fails("www", RequestPathStep.CONTAINER, false, "www")), site("www", untrusted("b")));
@@ -371,7 +371,7 @@ class VerdictTest {
                 false,
                 NOW,
                 "response_timeout",
-                Optional.of(CheckFault.SLOW_TRAEFIK));
+                Optional.of(NonBackendCheckFault.SLOW_TRAEFIK));
 
         Verdict serving = withSlowTraefik(site("www", on("b", Status.UP)));
         Verdict takenOut = withSlowTraefik(site("www", on("a", Status.UP), out), site("shop", on("a", Status.UP), out));

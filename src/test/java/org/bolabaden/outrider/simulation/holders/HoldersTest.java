@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
-import org.bolabaden.outrider.fleet.gone.MissingName;
-import org.bolabaden.outrider.fleet.gone.StoredClaimKey;
-import org.bolabaden.outrider.fleet.holder.HolderLedger;
-import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
+import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
+import org.bolabaden.outrider.fleet.gone.MissingServiceNotice;
+import org.bolabaden.outrider.fleet.gone.StoredRouteClaimKey;
+import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
+import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -501,18 +501,18 @@ class HoldersTest {
     void aRestoredNodeKeepsItsPortUntilItsContainerIsBack() {
         Database shop = up(1, "shop", SINGLE);
         DatabaseHost restored = node(1);
-        FleetClaims claims = FleetClaims.of(
+        FleetRouteClaims claims = FleetRouteClaims.of(
                 restored.name, Optional.empty(), restored.decided().report().containers());
-        MissingName awaited =
-                MissingName.notRestored(StoredClaimKey.of(claims.all().getFirst()), fleet.now);
+        MissingServiceNotice awaited =
+                MissingServiceNotice.notRestored(StoredRouteClaimKey.of(claims.all().getFirst()), fleet.now);
         fleet.down(shop);
         restored.saved = new SavedRouting(
                 SavedRouting.NONE.routes(),
                 SavedRouting.NONE.containers(),
                 SavedRouting.NONE.owners(),
-                new GoneNameLedger(Map.of(restored.name, List.of(awaited)), List.of()),
+                new GoneServiceLedger(Map.of(restored.name, List.of(awaited)), List.of()),
                 SavedRouting.NONE.labels(),
-                HolderLedger.UNSAVED);
+                RouteHolderLedger.UNSAVED);
         restored.startOutrider();
 
         up(2, "blog", SINGLE);

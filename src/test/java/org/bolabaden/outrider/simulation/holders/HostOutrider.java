@@ -23,27 +23,27 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
-import org.bolabaden.outrider.config.registry.settings.PoolRules;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
-import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
-import org.bolabaden.outrider.fleet.holder.ClaimHolderRecord;
-import org.bolabaden.outrider.fleet.holder.CopyEligibility;
-import org.bolabaden.outrider.fleet.holder.HolderLedger;
-import org.bolabaden.outrider.fleet.holder.HolderReport;
-import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
-import org.bolabaden.outrider.fleet.ownership.PortOrName;
+import org.bolabaden.outrider.fleet.holder.RouteHolderRecord;
+import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
+import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
+import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
+import org.bolabaden.outrider.fleet.holder.PeerElectionReports;
+import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.routing.CopyHealthSource;
 import org.bolabaden.outrider.fleet.routing.FleetRouting;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
-import org.bolabaden.outrider.fleet.routing.RoutingCarryOver;
+import org.bolabaden.outrider.fleet.routing.PreviousRoutingState;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
@@ -66,7 +66,7 @@ final class HostOutrider {
     private final Map<NodeName, NodeReport> heard = new TreeMap<>();
     private final Map<NodeName, Boolean> answers = new TreeMap<>();
     private final Map<NodeName, Instant> dead;
-    private Optional<NodeContainers> docker = Optional.empty();
+    private Optional<LocalPublishedServices> docker = Optional.empty();
     private Map<BackendId, BackendVerdict> verdicts = Map.of();
     private NodeReport report;
     private boolean due = true;
@@ -84,18 +84,18 @@ final class HostOutrider {
             saved = withHolders(saved, withoutRefusals(saved.holders()));
         }
         dead = new TreeMap<>(saved.owners().dead());
-        decide(RoutingCarryOver.of(saved, host.files, new HopSecret("0".repeat(32)), host.now()), Map.of());
+        decide(PreviousRoutingState.of(saved, host.files, new HopSecret("0".repeat(32)), host.now()), Map.of());
         host.lostState = false;
     }
 
     /** Returns the state as a release without holders has it. */
     static SavedRouting withoutHolders(SavedRouting saved) {
-        return withHolders(saved, HolderLedger.UNSAVED);
+        return withHolders(saved, RouteHolderLedger.UNSAVED);
     }
 
-    private static HolderLedger withoutRefusals(HolderLedger ledger) {
-        Map<PortOrName, ClaimHolderRecord> all = new TreeMap<>(ledger.holders());
-        all.replaceAll((place, one) -> new ClaimHolderRecord(
+    private static RouteHolderLedger withoutRefusals(RouteHolderLedger ledger) {
+        Map<PortOrHostName, RouteHolderRecord> all = new TreeMap<>(ledger.holders());
+        all.replaceAll((place, one) -> new RouteHolderRecord(
                 place,
                 one.term(),
                 one.revision() + 1,
@@ -105,10 +105,10 @@ final class HostOutrider {
                 Set.of(),
                 one.names(),
                 one.turn()));
-        return new HolderLedger(ledger.knowledge(), ledger.waits(), all, List.of(), ledger.ranks(), ledger.addresses());
+        return new RouteHolderLedger(ledger.knowledge(), ledger.waits(), all, List.of(), ledger.ranks(), ledger.addresses());
     }
 
-    static SavedRouting withHolders(SavedRouting saved, HolderLedger holders) {
+    static SavedRouting withHolders(SavedRouting saved, RouteHolderLedger holders) {
         return new SavedRouting(
                 saved.routes(), saved.containers(), saved.owners(), saved.gone(), saved.labels(), holders);
     }
@@ -142,7 +142,7 @@ final class HostOutrider {
                         one.listIn(list);
                     });
         }
-        Optional<NodeContainers> before = docker;
+        Optional<LocalPublishedServices> before = docker;
         try {
             docker = Optional.of(SimulatedDocker.listed(list));
         } catch (IOException noList) {
@@ -184,7 +184,7 @@ final class HostOutrider {
         return !before.equals(Arrays.asList(heard.get(name), answers.get(name), dead.get(name), host.drains()));
     }
 
-    private Map<CopyEligibility.Of, CopyEligibility> checked() {
+    private Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked() {
         return CopyHealthSource.of(last, id -> Optional.ofNullable(verdicts.get(id)), host.drains(), host.now());
     }
 
@@ -196,7 +196,7 @@ final class HostOutrider {
         return true;
     }
 
-    private void decide(RoutingCarryOver memory, Map<CopyEligibility.Of, CopyEligibility> checked) {
+    private void decide(PreviousRoutingState memory, Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked) {
         RoutingDecision before = last;
         last = FleetRouting.decide(
                 new FleetRoutingInput(
@@ -204,8 +204,8 @@ final class HostOutrider {
                         new FleetRoutingInput.OwnNode(
                                 Optional.empty(), docker, Set.of(5432, 5433, 9187), "", true, OptionalInt.empty()),
                         peers(),
-                        new FleetRoutingInput.LinkFacts(KnownHops.NOTHING, NodeLinkReport.WHOLE, Map.copyOf(dead)),
-                        PassthroughFacts.NONE,
+                        new FleetRoutingInput.LinkFacts(HopProbeSnapshot.NOTHING, NodeLinkReport.WHOLE, Map.copyOf(dead)),
+                        PassthroughObservedState.NONE,
                         host.drains(),
                         host.now(),
                         host.lostState,
@@ -223,7 +223,7 @@ final class HostOutrider {
         }
         host.apply(Planner.plan(
                         0,
-                        PlanInput.judged(registry(), PoolRules.DEFAULT, verdicts, Map.of(), host.drains(), host.now()))
+                        PlanInput.judged(registry(), LoadBalancingSettings.DEFAULT, verdicts, Map.of(), host.drains(), host.now()))
                 .plan());
     }
 
@@ -243,10 +243,10 @@ final class HostOutrider {
                         part(NodeReport::ages),
                         part(NodeReport::gone),
                         those(Boolean.FALSE::equals))
-                .with(new PeerHolderReports(
+                .with(new PeerElectionReports(
                                 part(NodeReport::holders), those(Boolean.TRUE::equals), those(Objects::isNull))
                         .overdue(fleet.planted != HolderFault.WAITS_WITHOUT_END
-                                && !fleet.now.isBefore(started.plus(HolderLedger.LONGEST_WAIT))));
+                                && !fleet.now.isBefore(started.plus(RouteHolderLedger.LONGEST_WAIT))));
     }
 
     private Set<NodeName> those(Predicate<Boolean> answer) {
@@ -261,7 +261,7 @@ final class HostOutrider {
     }
 
     private NodeReport told(LocalRoutingReport own) {
-        HolderReport holders = new HolderReport(
+        RouteHolderElectionReport holders = new RouteHolderElectionReport(
                 own.holders().holders().stream()
                         .filter(one -> fleet.planted != HolderFault.DOES_NOT_REPEAT_THE_PEERS
                                 || one.node().equals(host.name))

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.verdicts.CheckPacing;
+import org.bolabaden.outrider.health.verdicts.RelaxedIntervalPolicy;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.OnDemandChecks;
 import org.bolabaden.outrider.health.verdicts.ReachabilityCheck;
@@ -41,7 +41,7 @@ final class PoolProbes implements OnDemandChecks, ReachabilityCheck {
                 clock.random()::nextDouble,
                 _ -> replan.run(),
                 this,
-                CheckPacing.CLOSE,
+                RelaxedIntervalPolicy.CLOSE,
                 this);
         health.configure(running);
         servers.values()

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.PoolRules;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerRule;
 
@@ -74,7 +74,7 @@ enum RuleCase {
             case SPILLOVER -> server.backend().local() ? 1 : 0;
             // At best, the controller would lower the weight to its floor.
             case EJECTED ->
-                PoolRules.LatencyWeights.DEFAULT
+                LoadBalancingSettings.LatencyWeights.DEFAULT
                         .floor()
                         .of(server.backend().weight())
                         .value();

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
@@ -29,7 +29,7 @@ final class ChosenOwners {
 
     private static Map<String, Object> of(Machine machine) {
         RoutingDecision decided = machine.outrider.orElseThrow().last().routing();
-        SharedServices shared = SimulatedDecisions.shared(decided);
+        DiscoveredServicesMergeResult shared = SimulatedDecisions.shared(decided);
         Map<String, Object> owners = new TreeMap<>();
         owners.put(
                 "refused claims",

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFile;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStateFile;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.routing.FleetRouting;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
-import org.bolabaden.outrider.fleet.routing.RoutingCarryOver;
+import org.bolabaden.outrider.fleet.routing.PreviousRoutingState;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
@@ -51,7 +51,7 @@ final class OutriderProcess {
         this.sources = new SimulatedSources(machine, fleet);
         this.outputs = new SimulatedOutputs(machine, fleet);
         HopSecret mark = new HopSecret("%016x%016x".formatted(machine.state.losses, machine.address.hashCode()));
-        this.last = decideFrom(RoutingCarryOver.of(machine.state.routing, machine.files, mark, fleet.now()));
+        this.last = decideFrom(PreviousRoutingState.of(machine.state.routing, machine.files, mark, fleet.now()));
         this.report = reportOf(last.routing().report());
     }
 
@@ -123,7 +123,7 @@ final class OutriderProcess {
         return true;
     }
 
-    private Decision decideFrom(RoutingCarryOver memory) {
+    private Decision decideFrom(PreviousRoutingState memory) {
         FleetRoutingInput facts = sources.facts(last == null ? Map.of() : outputs.checked(last));
         RoutingDecision decided = FleetRouting.decide(facts, memory);
         if (fleet.checksKeptResults()) {
@@ -133,7 +133,7 @@ final class OutriderProcess {
     }
 
     private boolean saveLeases() {
-        PassthroughFile.Content before = machine.state.leases;
+        PassthroughStateFile.Content before = machine.state.leases;
         machine.state.leases =
                 last.routing().discovered().orElseThrow().passed().toStore();
         return !machine.state.leases.equals(before);

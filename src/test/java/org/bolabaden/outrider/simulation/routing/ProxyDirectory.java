@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -31,7 +31,7 @@ record ProxyDirectory(Optional<PassthroughRouters> passed, TraefikConfig passedF
     record Rendered(TraefikConfig traefik, HopModel hop, List<Endpoint> ready, List<Instance> seen) {}
 
     ProxyDirectory with(Optional<PassthroughRouters> routers) {
-        TraefikConfig read = routers.map(file -> FileAdapter.read(file.file().fileName(), file.text()))
+        TraefikConfig read = routers.map(file -> FileConfigParser.read(file.file().fileName(), file.text()))
                 .orElse(TraefikConfig.EMPTY);
         return new ProxyDirectory(routers, read, rendered);
     }

@@ -5,7 +5,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
 /** Renders the built-in template for Traefik, and reads the text as Traefik would. It keeps the results, since rendering is slow. */
@@ -27,7 +27,7 @@ final class RenderedTraefikFile {
     private static TraefikConfig render(TemplateModel model) {
         try {
             String text = RENDERER.render("builtin:traefik-http", model);
-            TraefikConfig read = FileAdapter.read("outrider.yaml", text);
+            TraefikConfig read = FileConfigParser.read("outrider.yaml", text);
             if (!read.unreadableFiles().isEmpty()) {
                 throw new IllegalStateException("Traefik cannot read the rendered file:\n" + text);
             }

@@ -15,13 +15,13 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.fleet.holder.CopyEligibility;
+import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
 import org.bolabaden.outrider.fleet.routing.CopyHealthSource;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
-import org.bolabaden.outrider.fleet.traefik.OwnRouters;
+import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouters;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
-import org.bolabaden.outrider.fleet.traefik.RouterFile;
+import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouterFile;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -32,7 +32,7 @@ import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Checks the backends, plans, and writes the proxies' files in the order of {@code ProxyFiles} and {@code OutputStage}: a plan's small
+ * Checks the backends, plans, and writes the proxies' files in the order of {@code AuxiliaryProxyFileWriter} and {@code OutputStage}: a plan's small
  * files first, and its rendered file at a later step. Each step returns true if it has changed something.
  */
 final class SimulatedOutputs {
@@ -82,7 +82,7 @@ final class SimulatedOutputs {
         return !next.equals(before);
     }
 
-    Map<CopyEligibility.Of, CopyEligibility> checked(OutriderProcess.Decision decided) {
+    Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked(OutriderProcess.Decision decided) {
         return CopyHealthSource.of(
                 decided.routing(),
                 id -> Optional.ofNullable(verdicts.get(id)),
@@ -114,7 +114,7 @@ final class SimulatedOutputs {
         PlannedRouting planned = decided.routing().planned();
         Optional<PassthroughRouters> passed = planned.files()
                 .routers()
-                .getOrDefault(RouterFile.PASSED, machine.written.passed().map(OwnRouters.class::cast))
+                .getOrDefault(AuxiliaryRouterFile.PASSED, machine.written.passed().map(AuxiliaryRouters.class::cast))
                 .map(PassthroughRouters.class::cast);
         if (!passed.equals(machine.written.passed())) {
             machine.written = machine.written.with(passed);

@@ -14,23 +14,23 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
-import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
-import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
-import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProber;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
-import org.bolabaden.outrider.fleet.holder.ClaimRank;
-import org.bolabaden.outrider.fleet.holder.CopyEligibility;
-import org.bolabaden.outrider.fleet.holder.HolderReport;
-import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
+import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
+import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
+import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
+import org.bolabaden.outrider.fleet.holder.PeerElectionReports;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
@@ -66,9 +66,9 @@ final class SimulatedSources {
     private List<Instance> seen = List.of();
     private int readingsDue = READINGS_OF_A_CHANGE;
     private boolean readingWasUsed;
-    private Optional<NodeContainers> docker = Optional.empty();
+    private Optional<LocalPublishedServices> docker = Optional.empty();
     private Map<NodeName, Instant> dead;
-    private PassthroughPortProbes.Results ports;
+    private PassthroughPortProber.Results ports;
     private OptionalLong loaded = OptionalLong.empty();
     private boolean purging;
     private List<NodeName> answering;
@@ -79,19 +79,19 @@ final class SimulatedSources {
         this.begun = fleet.now();
         this.answering = fleet.peersOf(machine).stream().map(peer -> peer.name).toList();
         this.dead = machine.state.routing.owners().dead();
-        this.ports = new PassthroughPortProbes.Results(machine.state.leases.proven(), Set.of());
+        this.ports = new PassthroughPortProber.Results(machine.state.leases.proven(), Set.of());
         this.purging = machine.state.leases.leases().serial() == 0
                 && machine.written.passesTo().isPresent();
     }
 
-    FleetRoutingInput facts(Map<CopyEligibility.Of, CopyEligibility> checked) {
+    FleetRoutingInput facts(Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked) {
         readingWasUsed = true;
         return new FleetRoutingInput(
                 machine.files,
                 new FleetRoutingInput.OwnNode(traefik, docker, Set.of(Image.PORT), "", true, OptionalInt.empty()),
                 peers(),
                 new FleetRoutingInput.LinkFacts(machine.state.hops, NodeLinkReport.WHOLE, dead),
-                new PassthroughFacts(machine.state.leases, loaded, purging, ports, Set.of(), Set.of(), List.of()),
+                new PassthroughObservedState(machine.state.leases, loaded, purging, ports, Set.of(), Set.of(), List.of()),
                 heard.values().stream()
                         .map(report -> report.drains().drains())
                         .reduce(machine.state.drains, Drains::and),
@@ -116,10 +116,10 @@ final class SimulatedSources {
         return reused;
     }
 
-    private PeerHolderReports holders() {
+    private PeerElectionReports holders() {
         Map<Boolean, Set<NodeName>> byHeard =
                 answering.stream().collect(Collectors.partitioningBy(heard::containsKey, Collectors.toSet()));
-        return new PeerHolderReports(
+        return new PeerElectionReports(
                 part(report -> report.holders().map(this::understood)), byHeard.get(true), byHeard.get(false));
     }
 
@@ -129,14 +129,14 @@ final class SimulatedSources {
         return parts;
     }
 
-    private HolderReport understood(HolderReport told) {
+    private RouteHolderElectionReport understood(RouteHolderElectionReport told) {
         if (!fleet.has(PlantedFault.TAKES_RANKS_FOR_ENDED)) {
             return told;
         }
-        List<ClaimRank> ended = told.ranks().stream()
-                .map(rank -> new ClaimRank(rank.claim(), Integer.MAX_VALUE, Instant.EPOCH, true))
+        List<HostClaimPrecedence> ended = told.ranks().stream()
+                .map(rank -> new HostClaimPrecedence(rank.claim(), Integer.MAX_VALUE, Instant.EPOCH, true))
                 .toList();
-        return new HolderReport(told.holders(), ended, told.addresses(), told.states(), told.notes(), told.unsure());
+        return new RouteHolderElectionReport(told.holders(), ended, told.addresses(), told.states(), told.notes(), told.unsure());
     }
 
     /** Returns the containers that ran at the last reading of Traefik. */
@@ -176,7 +176,7 @@ final class SimulatedSources {
         return true;
     }
 
-    /** Asks Traefik which version of the passed routers it has loaded, as {@code PassthroughFactSource} does. */
+    /** Asks Traefik which version of the passed routers it has loaded, as {@code PassthroughStateCollector} does. */
     boolean askTraefik() {
         if (!purging && machine.state.leases.leases().ending().isEmpty()) {
             return false;
@@ -190,7 +190,7 @@ final class SimulatedSources {
     }
 
     boolean readDocker() {
-        Optional<NodeContainers> before = docker;
+        Optional<LocalPublishedServices> before = docker;
         docker = Optional.of(SimulatedDocker.seen(
                 machine.containers().stream().map(one -> one.image().listed()).toList()));
         return !docker.equals(before);
@@ -228,24 +228,24 @@ final class SimulatedSources {
                 .map(peer -> peer.name)
                 .toList();
         Map<NodeName, Instant> nextDead = new TreeMap<>();
-        Set<PassthroughPortProbes.Port> trusting = new HashSet<>(ports.trusting());
-        Set<PassthroughPortProbes.Port> silent = new HashSet<>();
+        Set<PassthroughPortProber.Port> trusting = new HashSet<>(ports.trusting());
+        Set<PassthroughPortProber.Port> silent = new HashSet<>();
         Map<NodeEntryPoint, HopProbeResult> results = new HashMap<>(machine.state.hops.results());
         for (Machine peer : fleet.peersOf(machine)) {
             Endpoint edge = new Endpoint(peer.address, HTTPS);
             Optional<Instant> broken = fleet.brokenSince(machine, peer);
             if (broken.isPresent()) {
                 nextDead.put(peer.name, dead.getOrDefault(peer.name, Collections.max(List.of(broken.get(), begun))));
-                silent.add(new PassthroughPortProbes.Port(edge, HTTPS));
+                silent.add(new PassthroughPortProber.Port(edge, HTTPS));
             } else {
-                trusting.add(new PassthroughPortProbes.Port(edge, HTTPS));
+                trusting.add(new PassthroughPortProber.Port(edge, HTTPS));
                 results.put(
-                        new NodeEntryPoint(peer.name, EdgeScheme.HTTPS), new HopProbeResult(edge, true, true, true));
+                        new NodeEntryPoint(peer.name, EntryPointScheme.HTTPS), new HopProbeResult(edge, true, true, true));
             }
         }
         dead = nextDead;
-        ports = new PassthroughPortProbes.Results(trusting, silent);
-        machine.state.hops = new KnownHops("key", Map.of(), results, "", results.keySet(), Map.of());
+        ports = new PassthroughPortProber.Results(trusting, silent);
+        machine.state.hops = new HopProbeSnapshot("key", Map.of(), results, "", results.keySet(), Map.of());
         return !before.equals(List.of(answering, dead, ports, machine.state.hops));
     }
 }

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.frontdoor.SimulatedWays;
-import org.bolabaden.outrider.report.verdict.DetectedCauses;
+import org.bolabaden.outrider.report.verdict.DetectedFaultCauses;
 import org.bolabaden.outrider.report.verdict.LocalProxyEvidence;
 import org.bolabaden.outrider.report.verdict.NodeState;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
@@ -102,7 +102,7 @@ final class SimulatedVerdict {
                 Map.of(),
                 List.of(),
                 LocalProxyEvidence.of(evidence),
-                DetectedCauses.NONE);
+                DetectedFaultCauses.NONE);
     }
 
     private static BackendHealth health(BackendVerdict verdict) {

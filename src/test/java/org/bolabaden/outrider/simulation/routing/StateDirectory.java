@@ -3,9 +3,9 @@ package org.bolabaden.outrider.simulation.routing;
 import java.nio.file.Path;
 import java.util.Random;
 import org.bolabaden.outrider.apply.traefik.SimulatedTraefikBeside;
-import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFile;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStateFile;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SimulatedLeaseFile;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
@@ -19,8 +19,8 @@ import org.bolabaden.outrider.simulation.disk.Disk;
 final class StateDirectory {
 
     SavedRouting routing = SavedRouting.NONE;
-    PassthroughFile.Content leases = PassthroughFacts.NONE.stored();
-    KnownHops hops = KnownHops.NOTHING;
+    PassthroughStateFile.Content leases = PassthroughObservedState.NONE.stored();
+    HopProbeSnapshot hops = HopProbeSnapshot.NOTHING;
     Drains drains = Drains.NONE;
     final SimulatedTraefikBeside traefik = new SimulatedTraefikBeside();
 

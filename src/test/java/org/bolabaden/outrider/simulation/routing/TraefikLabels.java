@@ -5,15 +5,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
 /** Makes what Traefik's API lists for a node's containers. */
 final class TraefikLabels {
 
     /** The user's own file in Traefik's directory. */
-    static final TraefikConfig USERS_FILE = FileAdapter.read(
+    static final TraefikConfig USERS_FILE = FileConfigParser.read(
             "staff.yaml",
             "tls: {options: {staff: {clientAuth: {caFiles: [/staff.pem], clientAuthType: RequireAndVerifyClientCert}}}}");
 
@@ -55,10 +55,10 @@ final class TraefikLabels {
                 httpServices.add(service(image, "url: 'http://172.18.0.3:80'"));
             }
         }
-        return ApiAdapter.read(
+        return ApiConfigParser.read(
                         ENTRY_POINTS,
-                        new ApiAdapter.Lists(httpRouters, httpServices, HTTP_MIDDLEWARES),
-                        new ApiAdapter.Lists(tcpRouters, tcpServices, TCP_MIDDLEWARES),
+                        new ApiConfigParser.Lists(httpRouters, httpServices, HTTP_MIDDLEWARES),
+                        new ApiConfigParser.Lists(tcpRouters, tcpServices, TCP_MIDDLEWARES),
                         Optional.of(false))
                 .withTlsOptionsOf(USERS_FILE);
     }
@@ -79,6 +79,6 @@ final class TraefikLabels {
     }
 
     private static JsonNode yaml(String text) {
-        return FileAdapter.yaml(text).node();
+        return FileConfigParser.yaml(text).node();
     }
 }

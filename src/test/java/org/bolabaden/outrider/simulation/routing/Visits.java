@@ -11,8 +11,8 @@ import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.traefik.model.HostHidingRuleRewriter;
-import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
+import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
@@ -89,7 +89,7 @@ final class Visits {
 
     /** Goes by the text, as Traefik does. {@link Router#rule} turns Outrider's patterns back into names. */
     private static boolean namesTheHost(Router router) {
-        return HostHidingRuleRewriter.in(router.ruleText()).contains(Image.HOST);
+        return HostToRegexpRewriter.in(router.ruleText()).contains(Image.HOST);
     }
 
     private static List<Router> highest(List<Router> routers, Request request) {
@@ -110,7 +110,7 @@ final class Visits {
         if (passed.isEmpty() || router.service().endsWith("@internal")) {
             return Stream.empty();
         }
-        if (router.provider().equals(LabelAdapter.PROVIDER)) {
+        if (router.provider().equals(LabelConfigParser.PROVIDER)) {
             return at.containers().stream()
                     .filter(one -> router.name().startsWith(one.image().containerName() + "@"))
                     .map(one -> new Arrival(one, request.trail()));

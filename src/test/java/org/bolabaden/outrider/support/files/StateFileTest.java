@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.support.json.JsonRecord;
-import org.bolabaden.outrider.support.json.SkippableRecord;
+import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +29,7 @@ class StateFileTest {
 
     record Visit(Instant at) {}
 
-    record Note(Instant at) implements SkippableRecord {}
+    record Note(Instant at) implements SkipIfInvalidRecord {}
 
     private Visits read(String content) throws IOException {
         return VISITS.read(Files.writeString(directory.resolve("visits.json"), content), visits -> visits)

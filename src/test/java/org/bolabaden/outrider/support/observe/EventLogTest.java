@@ -161,10 +161,10 @@ class EventLogTest {
     @Test
     void eachLineIsInTheFileTooAndAFileThatFailsIsToldOnStandardOutput(@TempDir Path directory) throws IOException {
         Path path = directory.resolve("events.jsonl");
-        try (EventLog log = log(new EventFile(path, 1_000, 1))) {
+        try (EventLog log = log(new RotatingEventLogFile(path, 1_000, 1))) {
             log.emit(down());
         }
-        try (EventLog log = log(new EventFile(directory.resolve("missing/events.jsonl"), 1_000, 1))) {
+        try (EventLog log = log(new RotatingEventLogFile(directory.resolve("missing/events.jsonl"), 1_000, 1))) {
             log.emit(down());
             await().until(() -> written.toString(StandardCharsets.UTF_8).contains("event_file_failed"));
         }
@@ -172,7 +172,7 @@ class EventLogTest {
         assertThat(Files.readString(path)).contains("backend_down").hasLineCount(1);
     }
 
-    private EventLog log(EventFile file) {
+    private EventLog log(RotatingEventLogFile file) {
         return new EventLog(
                 new EventJson("node1"),
                 CLOCK,

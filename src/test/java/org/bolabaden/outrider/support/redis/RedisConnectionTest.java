@@ -102,7 +102,7 @@ class RedisConnectionTest {
             await().until(() -> answers.getLast().isComplete());
             assertThat(answers.getFirst().result()).isEqualTo(new Reply.Text("one"));
             assertThat(answers.getLast().cause())
-                    .isInstanceOf(RedisRefusedException.class)
+                    .isInstanceOf(RedisErrorReplyException.class)
                     .hasMessage("ERR two");
             assertThat(ends).isEmpty();
         }
@@ -114,7 +114,7 @@ class RedisConnectionTest {
             RedisConnection connection = open(server);
 
             assertThatThrownBy(() -> on(() -> connection.ask("AUTH", "hunter2")))
-                    .isInstanceOf(RedisRefusedException.class)
+                    .isInstanceOf(RedisErrorReplyException.class)
                     .hasMessage("ERR");
         }
     }
@@ -164,7 +164,7 @@ class RedisConnectionTest {
             RedisConnection connection = open(server);
 
             assertThatThrownBy(() -> on(() -> connection.ask("SUBSCRIBE", "c")))
-                    .isInstanceOf(RedisRefusedException.class)
+                    .isInstanceOf(RedisErrorReplyException.class)
                     .hasMessage("NOPERM no access to this channel");
         }
     }

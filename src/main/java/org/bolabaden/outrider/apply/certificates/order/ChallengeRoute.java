@@ -12,9 +12,9 @@ import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.traefik.AcmeOrderRouters;
-import org.bolabaden.outrider.fleet.traefik.ChallengePath;
-import org.bolabaden.outrider.fleet.traefik.RouterFile;
+import org.bolabaden.outrider.fleet.traefik.AcmeOrderChallengeRouters;
+import org.bolabaden.outrider.fleet.traefik.AcmeChallengeReachability;
+import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouterFile;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
@@ -22,11 +22,11 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
- * Maintains the route from this node's proxy to the {@link ChallengeListener}. HAProxy's part of the route is in its
+ * Maintains the route from this node's proxy to the {@link Http01ChallengeServer}. HAProxy's part of the route is in its
  * rendered file. Only one thread may use it.
  */
 final class ChallengeRoute implements AutoCloseable {
-    private final ChallengeListener listener;
+    private final Http01ChallengeServer listener;
     private final RouterWriter writer;
     private final EventSink events;
     private Optional<String> fault = Optional.empty();
@@ -34,7 +34,7 @@ final class ChallengeRoute implements AutoCloseable {
 
     ChallengeRoute(Vertx vertx, RouterWriter writer, EventSink events) {
         this.writer = writer;
-        this.listener = new ChallengeListener(vertx);
+        this.listener = new Http01ChallengeServer(vertx);
         this.events = events;
     }
 
@@ -44,11 +44,11 @@ final class ChallengeRoute implements AutoCloseable {
      * @param validating whether a node has asked to go round the middlewares of the HTTP entry point now
      */
     void keep(
-            Configuration running, ChallengePath path, SortedMap<String, String> thumbprintsByName, boolean validating)
+            Configuration running, AcmeChallengeReachability path, SortedMap<String, String> thumbprintsByName, boolean validating)
             throws InterruptedException {
         NodeSettings settings = running.settings();
         Optional<Endpoint> at = CertificateSettings.challengeListener(settings);
-        List<Path> rendered = RouterFile.rendered(settings.templates());
+        List<Path> rendered = AuxiliaryRouterFile.rendered(settings.templates());
         listener.answerFor(thumbprintsByName, path);
         try {
             if (at.isPresent()) {
@@ -60,14 +60,14 @@ final class ChallengeRoute implements AutoCloseable {
                 routed = rendered;
                 writer.keep(
                         rendered,
-                        new AcmeOrderRouters(
+                        new AcmeOrderChallengeRouters(
                                 path,
                                 List.copyOf(thumbprintsByName.keySet()),
                                 forTraefik(at.get(), running),
                                 validating,
                                 addresses(running.registry())));
             } else {
-                writer.remove(rendered, RouterFile.ORDERS);
+                writer.remove(rendered, AuxiliaryRouterFile.ORDERS);
                 routed = List.of();
             }
             fault = Optional.empty();
@@ -114,7 +114,7 @@ final class ChallengeRoute implements AutoCloseable {
     public void close() {
         try {
             if (!routed.isEmpty()) {
-                writer.remove(routed, RouterFile.ORDERS);
+                writer.remove(routed, AuxiliaryRouterFile.ORDERS);
             }
         } catch (IOException failed) {
             report("the Traefik routers for ACME challenges could not be removed, and stay until"

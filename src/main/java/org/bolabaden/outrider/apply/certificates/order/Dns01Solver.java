@@ -3,13 +3,13 @@ package org.bolabaden.outrider.apply.certificates.order;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.certificates.order.acme.AcmeFailures;
+import org.bolabaden.outrider.apply.certificates.order.acme.AcmeErrorTranslator;
 import org.bolabaden.outrider.apply.certificates.order.acme.ChallengeSolver;
 import org.bolabaden.outrider.apply.certificates.order.acme.FailedChallenge;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.dns.update.TxtPropagationWait;
-import org.bolabaden.outrider.apply.dns.update.TxtRecords;
+import org.bolabaden.outrider.apply.dns.update.TxtRecordClient;
 import org.bolabaden.outrider.apply.dns.update.ZoneException;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 
@@ -21,7 +21,7 @@ final class Dns01Solver implements ChallengeSolver {
     private final ChallengeTxtRecords texts;
     private final Waiting waiting;
     private final FailedChallenge failed;
-    private final List<TxtRecords.Text> added = new ArrayList<>();
+    private final List<TxtRecordClient.Text> added = new ArrayList<>();
     private List<String> lacking = List.of();
 
     /**
@@ -64,7 +64,7 @@ final class Dns01Solver implements ChallengeSolver {
         try {
             for (Asked asked : challenges) {
                 // Note the record before adding it, because a call that fails may still have taken effect.
-                added.add(new TxtRecords.Text(PREFIX + asked.name(), asked.digest()));
+                added.add(new TxtRecordClient.Text(PREFIX + asked.name(), asked.digest()));
                 texts.add(added.getLast());
             }
         } catch (ZoneException refused) {
@@ -100,13 +100,13 @@ final class Dns01Solver implements ChallengeSolver {
                 : "the name server " + lacking.getFirst()
                         + " did not show the TXT record to this node: check that it replicates the zone that"
                         + " 'dns:' in watcher.yaml updates";
-        return refusal.ofChallenge(failed, AcmeFailures.isUnanswered(refusal) ? remedy : refusal.remedy());
+        return refusal.ofChallenge(failed, AcmeErrorTranslator.isUnanswered(refusal) ? remedy : refusal.remedy());
     }
 
     @Override
     public void close() {
         try {
-            for (TxtRecords.Text text : added) {
+            for (TxtRecordClient.Text text : added) {
                 texts.remove(text);
             }
         } catch (InterruptedException stopped) {

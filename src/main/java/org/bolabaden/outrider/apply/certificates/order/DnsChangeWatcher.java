@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
-import org.bolabaden.outrider.apply.certificates.order.acme.TokenFetcher;
+import org.bolabaden.outrider.apply.certificates.order.acme.Http01TokenFetcher;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -15,12 +15,12 @@ final class DnsChangeWatcher {
     /** The time between two lookups of a name. */
     static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    private final TokenFetcher fetcher;
+    private final Http01TokenFetcher fetcher;
     private final Runnable wake;
     private Optional<Thread> looking = Optional.empty();
     private Deadline next = Deadline.now();
 
-    DnsChangeWatcher(TokenFetcher fetcher, Runnable wake) {
+    DnsChangeWatcher(Http01TokenFetcher fetcher, Runnable wake) {
         this.fetcher = fetcher;
         this.wake = wake;
     }

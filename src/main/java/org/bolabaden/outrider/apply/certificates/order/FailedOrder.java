@@ -38,8 +38,8 @@ record FailedOrder(
     FailedOrder {
         retryAfter = TimeComparisons.least(retryAfter, at.plus(LONGEST_RETRY_AFTER));
         forgivenAt = challenge.isPresent()
-                ? TimeComparisons.least(forgivenAt, RetryTimes.allForgiven(at))
-                : RetryTimes.likelyForgiven(at, count);
+                ? TimeComparisons.least(forgivenAt, OrderRetryPolicy.allForgiven(at))
+                : OrderRetryPolicy.likelyForgiven(at, count);
     }
 
     boolean isByDns() {
@@ -62,6 +62,6 @@ record FailedOrder(
                 failure.challenge(),
                 TimeComparisons.greatest(
                                 now, before.map(FailedOrder::forgivenAt).orElse(now))
-                        .plus(RetryTimes.FORGIVENESS));
+                        .plus(OrderRetryPolicy.FORGIVENESS));
     }
 }

@@ -9,13 +9,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTest;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
-import org.bolabaden.outrider.apply.certificates.order.acme.TokenFetcher;
+import org.bolabaden.outrider.apply.certificates.order.acme.Http01TokenFetcher;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 
 /** Runs the self-tests of the announced certificates side by side, so that no name waits for the test of another. One thread starts and reads them, and any thread may drop them. */
 final class Http01SelfTestRunner {
-    private final TokenFetcher fetcher;
+    private final Http01TokenFetcher fetcher;
     private final Runnable ended;
     private final Map<CertificateDomains, Http01SelfTest> tests = new ConcurrentHashMap<>();
 
@@ -24,13 +24,13 @@ final class Http01SelfTestRunner {
      *
      * @param ended is run whenever a test has ended
      */
-    Http01SelfTestRunner(TokenFetcher fetcher, Runnable ended) {
+    Http01SelfTestRunner(Http01TokenFetcher fetcher, Runnable ended) {
         this.fetcher = fetcher;
         this.ended = ended;
     }
 
     /** Starts the missing tests of these certificates, and drops all others. */
-    void follow(List<RequiredCertificate> claimed, OrderReport own) {
+    void follow(List<RequiredCertificate> claimed, NodeOrderReport own) {
         Set<CertificateDomains> wanted = claimed.stream()
                 .filter(set -> !set.byDns())
                 .map(RequiredCertificate::names)

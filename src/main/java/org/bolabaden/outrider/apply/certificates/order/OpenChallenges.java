@@ -17,8 +17,8 @@ final class OpenChallenges {
      * nodes announced one, the node that goes first counts. This node's clock is not used, so a wrong clock cannot
      * block a challenge.
      */
-    static SortedMap<String, String> of(OrderReport own, List<OrderReport> peers) {
-        SortedMap<String, OrderReport> claimants = new TreeMap<>();
+    static SortedMap<String, String> of(NodeOrderReport own, List<NodeOrderReport> peers) {
+        SortedMap<String, NodeOrderReport> claimants = new TreeMap<>();
         Stream.concat(Stream.of(own), peers.stream())
                 .forEach(node -> node.claim().stream()
                         .flatMap(claim -> claim.sets().stream())
@@ -33,14 +33,14 @@ final class OpenChallenges {
     }
 
     /** Returns true if a node has asked all nodes to take the connections of port 80 for a validation. */
-    static boolean needPort(OrderReport own, List<OrderReport> peers) {
+    static boolean needPort(NodeOrderReport own, List<NodeOrderReport> peers) {
         return Stream.concat(Stream.of(own), peers.stream())
                 .flatMap(node -> node.claim().stream())
                 .anyMatch(OrderClaim::needsPort);
     }
 
-    private static Comparator<OrderReport> first(CertificateDomains names) {
-        return Comparator.comparing((OrderReport node) ->
+    private static Comparator<NodeOrderReport> first(CertificateDomains names) {
+        return Comparator.comparing((NodeOrderReport node) ->
                         node.claim().filter(OrderClaim::begun).isEmpty())
                 .thenComparing(node -> node.place(names));
     }

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.apply.certificates.FleetCertificates;
-import org.bolabaden.outrider.apply.certificates.order.acme.AcmeFailures;
+import org.bolabaden.outrider.apply.certificates.order.acme.AcmeErrorTranslator;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeOrder;
 import org.bolabaden.outrider.apply.certificates.order.acme.ChallengeSolver;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01Solver;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
-import org.bolabaden.outrider.apply.certificates.order.acme.RenewalId;
+import org.bolabaden.outrider.apply.certificates.order.acme.RenewalInfoCertificateId;
 import org.bolabaden.outrider.apply.dns.update.TxtPropagationWait;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
@@ -55,7 +55,7 @@ record OrderAttempt(CertificateDomains names, OrderCoordinator desk, FleetCertif
     /** Goes on to the next kind only after a failure that the authority has not counted. */
     private Optional<ChallengeValidation> tryInTurn(List<ChallengeSolver> kinds) throws InterruptedException {
         OrderException last = OrderException.local(
-                "'dns:' was removed from watcher.yaml during the certificate request", AcmeFailures.TRIED_AGAIN);
+                "'dns:' was removed from watcher.yaml during the certificate request", AcmeErrorTranslator.TRIED_AGAIN);
         for (ChallengeSolver kind : kinds) {
             try {
                 return Optional.of(place(kind));
@@ -105,7 +105,7 @@ record OrderAttempt(CertificateDomains names, OrderCoordinator desk, FleetCertif
     }
 
     private void end(OrderException failure) {
-        if (AcmeFailures.isAccountClosed(failure) && desk.replaceAccount()) {
+        if (AcmeErrorTranslator.isAccountClosed(failure) && desk.replaceAccount()) {
             events.accountReplaced(failure);
         } else {
             failed(failure);
@@ -140,7 +140,7 @@ record OrderAttempt(CertificateDomains names, OrderCoordinator desk, FleetCertif
     private Optional<String> replaced() {
         NodeName self = desk.book().report().node();
         return held().filter(held -> held.facts().origin().equals(CertificateOrigin.orderedBy(self)))
-                .flatMap(held -> RenewalId.of(held.chain().getFirst()));
+                .flatMap(held -> RenewalInfoCertificateId.of(held.chain().getFirst()));
     }
 
     private Optional<CertificateWithKey> held() {

@@ -10,14 +10,14 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.apply.certificates.FleetCertificates;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeClient;
-import org.bolabaden.outrider.apply.certificates.order.acme.AuthorityClock;
-import org.bolabaden.outrider.apply.certificates.order.acme.OrderKeys;
+import org.bolabaden.outrider.apply.certificates.order.acme.AcmeServerClock;
+import org.bolabaden.outrider.apply.certificates.order.acme.AcmeKeyPairs;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalInfoPoller;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
-import org.bolabaden.outrider.fleet.certificates.CertificateReport;
+import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
+import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -32,11 +32,11 @@ final class OrderCoordinator {
     private final CertificateSettings settings;
     private final RenewalInfoPoller watch;
     private final OrderPlanner book;
-    private final OrderFiles files;
+    private final OrderStateFiles files;
     private final FleetCertificates fleet;
-    private final AcmeAccountAuthenticator proofs;
+    private final PeerAcmeAccountVerifier proofs;
     private final Supplier<List<RequiredCertificate>> wanted;
-    private Map<String, Optional<OrderReport>> parsed = Map.of();
+    private Map<String, Optional<NodeOrderReport>> parsed = Map.of();
     private String published = "";
     // Only the ordering thread uses the next two fields.
     private AcmeClient authority;
@@ -46,11 +46,11 @@ final class OrderCoordinator {
     OrderCoordinator(
             NodeName node,
             CertificateSettings settings,
-            OrderFiles files,
+            OrderStateFiles files,
             FleetCertificates fleet,
-            AcmeAccountAuthenticator proofs,
+            PeerAcmeAccountVerifier proofs,
             Supplier<List<RequiredCertificate>> wanted,
-            AuthorityClock clock) {
+            AcmeServerClock clock) {
         this.settings = settings;
         this.files = files;
         this.fleet = fleet;
@@ -64,7 +64,7 @@ final class OrderCoordinator {
                 settings.externalAccount());
         this.watch = new RenewalInfoPoller(authority, clock);
         this.book = new OrderPlanner(files.read(
-                OrderReport.empty(node, settings.directory().toString(), OrderKeys.thumbprint(authority.account()))));
+                NodeOrderReport.empty(node, settings.directory().toString(), AcmeKeyPairs.thumbprint(authority.account()))));
     }
 
     boolean isFor(CertificateSettings other) {
@@ -83,11 +83,11 @@ final class OrderCoordinator {
         nextAccount = Deadline.after(BETWEEN_ACCOUNTS);
         authority = new AcmeClient(
                 authority.directory(), authority.caFile(), authority.email(), files.newAccount(), authority.external());
-        book.useAccount(OrderKeys.thumbprint(authority.account()));
+        book.useAccount(AcmeKeyPairs.thumbprint(authority.account()));
         return true;
     }
 
-    OrderFiles files() {
+    OrderStateFiles files() {
         return files;
     }
 
@@ -104,16 +104,16 @@ final class OrderCoordinator {
      * it and publishes it to the peers.
      */
     synchronized void refresh() {
-        List<CertificateReport> peerReports = fleet.peers().stream()
+        List<NodeCertificateInventory> peerReports = fleet.peers().stream()
                 .filter(peer -> peer.contact() == PeerCertificates.Contact.UP)
                 .flatMap(peer -> peer.report().stream())
                 .toList();
         book.see(
-                new OrderInput(
+                new OrderPlannerInput(
                         wanted.get(),
                         fleet.held().stream()
                                 .map(CertificateWithKey::facts)
-                                .collect(Collectors.toMap(CertificateFacts::names, facts -> facts)),
+                                .collect(Collectors.toMap(CertificateMetadata::names, facts -> facts)),
                         peerReports.stream()
                                 .flatMap(report -> report.held().stream())
                                 .distinct()
@@ -129,11 +129,11 @@ final class OrderCoordinator {
         }
     }
 
-    private List<OrderReport> reports(List<CertificateReport> peerReports) {
-        Map<String, Optional<OrderReport>> before = parsed;
-        Map<String, Optional<OrderReport>> now = new LinkedHashMap<>();
+    private List<NodeOrderReport> reports(List<NodeCertificateInventory> peerReports) {
+        Map<String, Optional<NodeOrderReport>> before = parsed;
+        Map<String, Optional<NodeOrderReport>> now = new LinkedHashMap<>();
         peerReports.stream()
-                .map(CertificateReport::orders)
+                .map(NodeCertificateInventory::orders)
                 .filter(proofs::holdsFor)
                 .forEach(orders -> now.computeIfAbsent(
                         orders, text -> before.containsKey(text) ? before.get(text) : OrderReportJson.read(text)));

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.order.acme.ChallengeSolver;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
-import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
@@ -24,7 +24,7 @@ final class OrderEvents {
         this.events = events;
     }
 
-    void issued(CertificateFacts certificate, ChallengeSolver by, Duration took) {
+    void issued(CertificateMetadata certificate, ChallengeSolver by, Duration took) {
         counts.merge("issued", 1L, Long::sum);
         events.emit(Event.info("certificate_ordered")
                 .reason(certificate.names() + ": validated by " + by.type() + ", valid until " + certificate.notAfter())

@@ -13,14 +13,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.certificates.order.OrderLimits.Occasion;
+import org.bolabaden.outrider.apply.certificates.order.OrderRateLimits.Occasion;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeClient;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
-import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 
 /**
  * One node's state and decisions in ordering certificates. It does no I/O: the time and all facts come in as arguments.
@@ -51,9 +51,9 @@ final class OrderPlanner {
     private final Map<CertificateDomains, Instant> noticed = new HashMap<>();
     private final Set<CertificateDomains> forced = new HashSet<>();
     private final Set<CertificateDomains> underWay = new HashSet<>();
-    private final RetestSchedule retests = new RetestSchedule();
-    private OrderReport identity;
-    private OrderInput input = new OrderInput(List.of(), Map.of(), List.of(), List.of(), Map.of());
+    private final SelfTestRetrySchedule retests = new SelfTestRetrySchedule();
+    private NodeOrderReport identity;
+    private OrderPlannerInput input = new OrderPlannerInput(List.of(), Map.of(), List.of(), List.of(), Map.of());
     private List<RequiredCertificate> needed = List.of();
     private Optional<OrderClaim> claim = Optional.empty();
     private Optional<CertificateDomains> asking = Optional.empty();
@@ -64,7 +64,7 @@ final class OrderPlanner {
      * Continues from the state that an earlier process saved. A certificate that it was still ordering counts as
      * issued, because the authority may have issued it.
      */
-    OrderPlanner(OrderReport saved) {
+    OrderPlanner(NodeOrderReport saved) {
         identity = saved;
         memory = new OrderHistory(saved.node(), saved.history());
         saved.claim()
@@ -74,8 +74,8 @@ final class OrderPlanner {
     }
 
     /** Updates which certificates are needed and due, from those held, the wanted names and the peers' reports. */
-    synchronized void see(OrderInput latest, Instant now) {
-        Map<CertificateDomains, CertificateFacts> before = input.held();
+    synchronized void see(OrderPlannerInput latest, Instant now) {
+        Map<CertificateDomains, CertificateMetadata> before = input.held();
         input = latest;
         latest.peers().stream()
                 .filter(peer -> peer.authority().equals(identity.authority()))
@@ -90,7 +90,7 @@ final class OrderPlanner {
         due.forEach(set -> noticed.merge(set, now, TimeComparisons::least));
     }
 
-    private boolean isMended(CertificateDomains names, Map<CertificateDomains, CertificateFacts> before) {
+    private boolean isMended(CertificateDomains names, Map<CertificateDomains, CertificateMetadata> before) {
         return input.heldFor(names)
                 .filter(held -> !held.equals(before.get(names)))
                 .isPresent();
@@ -102,8 +102,8 @@ final class OrderPlanner {
         memory.stuck().values().removeIf(failure -> failure.at().isAfter(now.plus(OrderClaim.PATIENCE)));
     }
 
-    synchronized OrderReport report() {
-        return new OrderReport(
+    synchronized NodeOrderReport report() {
+        return new NodeOrderReport(
                 identity.node(),
                 identity.authority(),
                 identity.thumbprint(),
@@ -114,7 +114,7 @@ final class OrderPlanner {
     }
 
     /** Returns the state that must survive a restart: the history, and the order whose certificate the authority is issuing. */
-    synchronized OrderReport toKeep() {
+    synchronized NodeOrderReport toKeep() {
         return identity.remembering(
                 asking.flatMap(names -> claim.flatMap(held -> held.keeping(names::equals))), memory.history());
     }
@@ -125,7 +125,7 @@ final class OrderPlanner {
                 .collect(Collectors.toSet());
     }
 
-    synchronized OrderInput input() {
+    synchronized OrderPlannerInput input() {
         return input;
     }
 
@@ -135,7 +135,7 @@ final class OrderPlanner {
 
     /** Returns when this node may order each needed certificate whose ACME challenge it can answer. */
     synchronized Map<RequiredCertificate, EarliestOrderTime> turns(Instant now) {
-        OrderReport own = report();
+        NodeOrderReport own = report();
         Map<RequiredCertificate, EarliestOrderTime> turns = new LinkedHashMap<>();
         needed.stream()
                 .filter(RequiredCertificate::canBeProven)
@@ -143,8 +143,8 @@ final class OrderPlanner {
         return turns;
     }
 
-    private EarliestOrderTime turn(CertificateDomains names, OrderReport own, Instant now) {
-        OrderQueue queue = new OrderQueue(names, own, input, now);
+    private EarliestOrderTime turn(CertificateDomains names, NodeOrderReport own, Instant now) {
+        NodeTurnScheduler queue = new NodeTurnScheduler(names, own, input, now);
         Instant since = noticed.get(names);
         if (since == null && !forced.contains(names)) {
             return new EarliestOrderTime(TimeComparisons.greatest(dueAt(names), now.plusSeconds(1)), "");
@@ -171,13 +171,13 @@ final class OrderPlanner {
 
     /** Returns when this node has work for each certificate: its turn, or an earlier repetition of the self-test. */
     synchronized Map<RequiredCertificate, Instant> work(Instant now) {
-        OrderReport own = report();
+        NodeOrderReport own = report();
         Map<RequiredCertificate, Instant> times = new LinkedHashMap<>();
         turns(now)
                 .forEach((set, turn) -> times.put(
                         set,
                         retested(set.names())
-                                .map(refusal -> new OrderQueue(set.names(), own, input, now)
+                                .map(refusal -> new NodeTurnScheduler(set.names(), own, input, now)
                                         .retestAt(retests.due(set.names(), refusal)))
                                 .map(retest -> TimeComparisons.least(
                                         turn.at(), TimeComparisons.greatest(retest, pace(set.names()))))
@@ -268,7 +268,7 @@ final class OrderPlanner {
 
     /** Returns the announced certificates that are still this node's to order. Call it once the peers can have heard of them. */
     synchronized List<RequiredCertificate> claimed(Instant now) {
-        OrderReport own = report();
+        NodeOrderReport own = report();
         claim = validClaim(now).flatMap(held -> held.begin().keeping(names -> isStillOurs(names, own, now)));
         underWay.removeIf(names -> claim.filter(held -> held.has(names)).isEmpty());
         return claim.map(OrderClaim::sets).orElse(List.of());
@@ -281,11 +281,11 @@ final class OrderPlanner {
         return !claim.equals(before);
     }
 
-    private boolean isStillOurs(CertificateDomains names, OrderReport own, Instant now) {
+    private boolean isStillOurs(CertificateDomains names, NodeOrderReport own, Instant now) {
         boolean byForce = forced.contains(names);
         Instant since = own.claim().map(OrderClaim::since).orElse(now);
         return (byForce || noticed.containsKey(names))
-                && !new OrderQueue(names, own, input, now).mustYield()
+                && !new NodeTurnScheduler(names, own, input, now).mustYield()
                 && (byForce
                         || own.historyOf(names)
                                 .lastIssued()
@@ -294,9 +294,9 @@ final class OrderPlanner {
                 && isAllowed(names, own, retested(names).isPresent(), now);
     }
 
-    private boolean isAllowed(CertificateDomains names, OrderReport own, boolean changed, Instant now) {
+    private boolean isAllowed(CertificateDomains names, NodeOrderReport own, boolean changed, Instant now) {
         Occasion unforced = changed ? Occasion.CHANGED : Occasion.DUE;
-        return !OrderLimits.earliest(
+        return !OrderRateLimits.earliest(
                         names, own, input.heldFor(names), forced.contains(names) ? Occasion.FORCED : unforced)
                 .at()
                 .isAfter(now);
@@ -337,7 +337,7 @@ final class OrderPlanner {
      *     limits inside the renewal window
      */
     synchronized void issued(
-            CertificateDomains names, Optional<CertificateFacts> before, boolean replaces, Instant now) {
+            CertificateDomains names, Optional<CertificateMetadata> before, boolean replaces, Instant now) {
         boolean exempt = replaces
                 && before.map(old -> input.windows().get(old.fingerprint()))
                         .filter(window -> now.isAfter(window.start()) && now.isBefore(window.end()))

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
- * Encodes an {@link OrderReport} for peers and for the disk. Instants are seconds since 1970; a set is its names with
+ * Encodes a {@link NodeOrderReport} for peers and for the disk. Instants are seconds since 1970; a set is its names with
  * commas between them.
  */
 @RegisterForReflection(ignoreNested = false)
@@ -149,11 +149,11 @@ record OrderReportJson(
         }
     }
 
-    static String write(OrderReport report) {
+    static String write(NodeOrderReport report) {
         return JsonRecords.text(of(report));
     }
 
-    static OrderReportJson of(OrderReport report) {
+    static OrderReportJson of(NodeOrderReport report) {
         Map<String, Failure> stuck = new LinkedHashMap<>();
         report.stuck().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
@@ -181,7 +181,7 @@ record OrderReportJson(
     }
 
     /** Parses a report. Returns empty if the node orders nothing or the text is damaged. */
-    static Optional<OrderReport> read(String text) {
+    static Optional<NodeOrderReport> read(String text) {
         try {
             return Optional.of(JsonRecords.read(JsonTrees.parse(text), OrderReportJson.class)
                     .toReport());
@@ -191,11 +191,11 @@ record OrderReportJson(
     }
 
     /** Returns the report, and throws an {@link IllegalArgumentException} if its thumbprint or a name is invalid. */
-    OrderReport toReport() {
+    NodeOrderReport toReport() {
         if (!THUMBPRINT.matcher(thumbprint).matches()) {
             throw new IllegalArgumentException("it has no valid ACME account thumbprint");
         }
-        return new OrderReport(
+        return new NodeOrderReport(
                 new NodeName(node),
                 authority,
                 thumbprint,

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificat
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
-import org.bolabaden.outrider.fleet.traefik.ChallengePath;
+import org.bolabaden.outrider.fleet.traefik.AcmeChallengeReachability;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -41,11 +41,11 @@ final class OrderRunner {
     private static final int MAX_DOUBTFUL = 40;
 
     private final FleetCertificates fleet;
-    private final ChallengeClients challengeTypes;
+    private final ChallengeNetworkClients challengeTypes;
     private final OrderEvents events;
     private final Runnable claimsChanged;
     private final Http01SelfTestRunner tests;
-    private final ChallengeValidations validations;
+    private final ChallengeValidationRunner validations;
     private final DnsChangeWatcher addresses;
     private final Deadline started = Deadline.now();
     private Deadline nextCleaning = Deadline.now();
@@ -57,7 +57,7 @@ final class OrderRunner {
      */
     OrderRunner(
             FleetCertificates fleet,
-            ChallengeClients challengeTypes,
+            ChallengeNetworkClients challengeTypes,
             OrderEvents events,
             Runnable claimsChanged,
             Runnable wake) {
@@ -66,7 +66,7 @@ final class OrderRunner {
         this.events = events;
         this.claimsChanged = claimsChanged;
         this.tests = new Http01SelfTestRunner(challengeTypes.fetcher(), wake);
-        this.validations = new ChallengeValidations(wake);
+        this.validations = new ChallengeValidationRunner(wake);
         this.addresses = new DnsChangeWatcher(challengeTypes.fetcher(), wake);
     }
 
@@ -75,7 +75,7 @@ final class OrderRunner {
      *
      * @param path how a challenge gets through this node's Traefik
      */
-    Duration round(OrderCoordinator desk, NodeSettings settings, ChallengePath path) throws InterruptedException {
+    Duration round(OrderCoordinator desk, NodeSettings settings, AcmeChallengeReachability path) throws InterruptedException {
         if (awaitsPeers(settings.peers().interval())) {
             return SECOND;
         }
@@ -204,7 +204,7 @@ final class OrderRunner {
      * first, because it needs no DNS provider, which may be slow to fail. One that has failed its test goes last.
      */
     private boolean placeOne(
-            List<RequiredCertificate> claimed, OrderCoordinator desk, NodeSettings settings, ChallengePath path)
+            List<RequiredCertificate> claimed, OrderCoordinator desk, NodeSettings settings, AcmeChallengeReachability path)
             throws InterruptedException {
         Set<CertificateDomains> underWay = desk.book().underWay();
         Optional<RequiredCertificate> next = claimed.stream()
@@ -232,7 +232,7 @@ final class OrderRunner {
     }
 
     private Http01Solver httpAnswers(
-            Http01SelfTestResult test, boolean refused, NodeSettings settings, ChallengePath path) {
+            Http01SelfTestResult test, boolean refused, NodeSettings settings, AcmeChallengeReachability path) {
         Optional<Duration> takeover = Http01Solver.needsPort(path.barrier(), test, refused)
                 ? Optional.of(hearing(settings).plus(challengeTypes.fetcher().loading()))
                 : Optional.empty();

@@ -13,26 +13,26 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
 import org.bolabaden.outrider.apply.certificates.FleetCertificates;
-import org.bolabaden.outrider.apply.certificates.order.acme.AuthorityClock;
+import org.bolabaden.outrider.apply.certificates.order.acme.AcmeServerClock;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificates;
-import org.bolabaden.outrider.apply.certificates.order.wanted.ServedNames;
+import org.bolabaden.outrider.apply.certificates.order.wanted.HostNamesNeedingCertificates;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
-import org.bolabaden.outrider.fleet.certificates.CertificateReport;
+import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.names.RequestedNameTable;
-import org.bolabaden.outrider.fleet.traefik.ChallengePath;
+import org.bolabaden.outrider.fleet.routing.names.RequestedHostPortTable;
+import org.bolabaden.outrider.fleet.traefik.AcmeChallengeReachability;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
-import org.bolabaden.outrider.support.observe.SampledMeters;
+import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 
 /**
  * Orders the fleet's certificates while watcher.yaml has {@code certificates.email}; without it the stage is idle.
@@ -46,15 +46,15 @@ public final class OrderStage implements Stage, CertificateOrderer {
     private static final Duration LONGEST_ROUND = Duration.ofMinutes(20);
 
     private final FleetCertificates fleet;
-    private final AcmeAccountAuthenticator proofs;
+    private final PeerAcmeAccountVerifier proofs;
     private final Supplier<PlannedRouting> routing;
     private final Supplier<Optional<TraefikConfig>> traefik;
     private final MemoizedResult<List<RequiredCertificate>> wanted = new MemoizedResult<>();
-    private final AuthorityClock clock;
-    private final OrderFiles files;
+    private final AcmeServerClock clock;
+    private final OrderStateFiles files;
     private final OrderEvents outcomes;
     private final ChallengeRoute challengeRoute;
-    private final Supplier<ChallengeClients> challengeTypes;
+    private final Supplier<ChallengeNetworkClients> challengeTypes;
     private final PeriodicWorker orderer;
     private final PeriodicWorker follower;
     private volatile Optional<Configuration> running = Optional.empty();
@@ -72,14 +72,14 @@ public final class OrderStage implements Stage, CertificateOrderer {
      */
     public OrderStage(
             FleetCertificates fleet,
-            AcmeAccountAuthenticator proofs,
+            PeerAcmeAccountVerifier proofs,
             Supplier<PlannedRouting> routing,
             Supplier<Optional<TraefikConfig>> traefik,
             RouterWriter routers,
             Path stateDirectory,
             Vertx publicVertx,
             EventSink events,
-            AuthorityClock clock) {
+            AcmeServerClock clock) {
         this(
                 fleet,
                 proofs,
@@ -90,27 +90,27 @@ public final class OrderStage implements Stage, CertificateOrderer {
                 publicVertx,
                 events,
                 clock,
-                () -> ChallengeClients.ofTheMachine(publicVertx));
+                () -> ChallengeNetworkClients.ofTheMachine(publicVertx));
     }
 
     OrderStage(
             FleetCertificates fleet,
-            AcmeAccountAuthenticator proofs,
+            PeerAcmeAccountVerifier proofs,
             Supplier<PlannedRouting> routing,
             Supplier<Optional<TraefikConfig>> traefik,
             RouterWriter routers,
             Path stateDirectory,
             Vertx publicVertx,
             EventSink events,
-            AuthorityClock clock,
-            Supplier<ChallengeClients> challengeTypes) {
+            AcmeServerClock clock,
+            Supplier<ChallengeNetworkClients> challengeTypes) {
         this.fleet = fleet;
         this.proofs = proofs;
         this.routing = routing;
         this.traefik = traefik;
         this.clock = clock;
         this.challengeTypes = challengeTypes;
-        this.files = new OrderFiles(stateDirectory, events);
+        this.files = new OrderStateFiles(stateDirectory, events);
         this.outcomes = new OrderEvents(events);
         this.challengeRoute = new ChallengeRoute(publicVertx, routers, events);
         Consumer<Throwable> fault =
@@ -172,19 +172,19 @@ public final class OrderStage implements Stage, CertificateOrderer {
 
     private List<RequiredCertificate> wanted(CertificateSettings settings) {
         Configuration now = running.orElseThrow();
-        RequestedNameTable names = routing.get().names();
+        RequestedHostPortTable names = routing.get().names();
         TraefikConfig config = traefik.get().orElse(TraefikConfig.EMPTY);
         return wanted.of(
                 List.of(now, names, config, settings),
                 () -> RequiredCertificates.of(
-                        ServedNames.of(now, names, config),
+                        HostNamesNeedingCertificates.of(now, names, config),
                         now.registry().nameOf(now.settings().node()),
                         now.settings().dns(),
-                        OrderLimits.isLetsEncrypt(settings.directory().toString())));
+                        OrderRateLimits.isLetsEncrypt(settings.directory().toString())));
     }
 
-    private ChallengePath path(Configuration now) {
-        return new ChallengePath(
+    private AcmeChallengeReachability path(Configuration now) {
+        return new AcmeChallengeReachability(
                 now.settings().traefik(),
                 traefik.get().orElse(TraefikConfig.EMPTY),
                 !routing.get().passed().isEmpty());
@@ -192,7 +192,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
 
     private Duration follow() throws InterruptedException {
         Optional<OrderCoordinator> open = desk;
-        open.ifPresentOrElse(OrderCoordinator::refresh, () -> fleet.publish(CertificateReport.NO_ORDERS));
+        open.ifPresentOrElse(OrderCoordinator::refresh, () -> fleet.publish(NodeCertificateInventory.NO_ORDERS));
         Configuration now = running.orElseThrow();
         challengeRoute.keep(
                 now,
@@ -228,7 +228,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
     }
 
     /** Adds the metrics of orders, which have no series on a node that orders nothing. */
-    public void register(SampledMeters meters) {
+    public void register(DynamicSeriesMeters meters) {
         meters.counters(
                 "outrider.certificate.orders",
                 "This node's certificate requests, by result.",
@@ -240,7 +240,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
     }
 
     @Override
-    public Stream<Heartbeat> heartbeats() {
+    public Stream<ThreadHeartbeat> heartbeats() {
         return Stream.of(orderer.heartbeat(), follower.heartbeat());
     }
 

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificat
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 
 /** Lists the state of the orders for the operator: those that this node needs, and those that only a peer does. */
-record OrderStatusList(OrderReport own, OrderInput input, Instant now) {
+record OrderStatusList(NodeOrderReport own, OrderPlannerInput input, Instant now) {
     private static final String NEEDS_DNS =
             "a wildcard needs DNS-01: put its zone under 'dns:' in watcher.yaml, or a certificate into"
                     + " certificates.import_dir";
@@ -75,7 +75,7 @@ record OrderStatusList(OrderReport own, OrderInput input, Instant now) {
         Set<CertificateDomains> listed =
                 input.wanted().stream().map(RequiredCertificate::names).collect(Collectors.toCollection(HashSet::new));
         List<Order> orders = new ArrayList<>();
-        for (OrderReport peer : input.peers()) {
+        for (NodeOrderReport peer : input.peers()) {
             for (CertificateDomains names : new TreeSet<>(peer.able())) {
                 Optional<Failure> failure = lastFailure(names);
                 if (!RequiredCertificate.hasWildcard(names)
@@ -88,9 +88,9 @@ record OrderStatusList(OrderReport own, OrderInput input, Instant now) {
         return orders.stream();
     }
 
-    private String stateAt(OrderReport peer, CertificateDomains names) {
+    private String stateAt(NodeOrderReport peer, CertificateDomains names) {
 
-        EarliestOrderTime limit = OrderLimits.earliest(names, own, input.heldFor(names), OrderLimits.Occasion.DUE);
+        EarliestOrderTime limit = OrderRateLimits.earliest(names, own, input.heldFor(names), OrderRateLimits.Occasion.DUE);
         return peer.activity(names, now)
                 .orElse(peer.node() + " will request it" + (limit.at().isAfter(now) ? ", but " + limit.state() : ""));
     }

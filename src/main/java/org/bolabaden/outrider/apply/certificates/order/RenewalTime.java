@@ -6,7 +6,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalWindow;
 import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
-import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 
 /** Computes when a certificate is due for renewal, in the same way on every node. */
@@ -22,7 +22,7 @@ final class RenewalTime {
      * certificate's life, or at half of a short life. The fingerprint picks a place in the first half of the window,
      * which leaves the second half to the nodes whose turn comes later.
      */
-    static Instant of(CertificateFacts certificate, Optional<RenewalWindow> window) {
+    static Instant of(CertificateMetadata certificate, Optional<RenewalWindow> window) {
         if (certificate.origin().method() == CertificateOrigin.Method.IMPORTED) {
             return lastCall(certificate);
         }
@@ -40,13 +40,13 @@ final class RenewalTime {
      * Returns the time from which a certificate that the fleet does not renew, such as an imported one, no longer
      * prevents an order for its names.
      */
-    static Instant lastCall(CertificateFacts certificate) {
+    static Instant lastCall(CertificateMetadata certificate) {
         return certificate
                 .notAfter()
                 .minus(TimeComparisons.least(life(certificate).dividedBy(6), LAST_DAYS));
     }
 
-    static Duration life(CertificateFacts certificate) {
+    static Duration life(CertificateMetadata certificate) {
         return Duration.between(certificate.notBefore(), certificate.notAfter());
     }
 }

@@ -56,7 +56,7 @@ final class CloudflareResponseParser {
     }
 
     /** Returns the response's JSON if it reports success, and throws otherwise. */
-    static JsonNode judge(VertxHttpClient.Answer reply, ProviderCredentials secrets) throws ZoneException {
+    static JsonNode judge(VertxHttpClient.Answer reply, CloudflareCredentials secrets) throws ZoneException {
         JsonNode answer = json(reply.body());
         if (reply.status() >= 200
                 && reply.status() < 300

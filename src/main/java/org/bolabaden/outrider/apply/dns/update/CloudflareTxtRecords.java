@@ -13,9 +13,9 @@ import java.util.Optional;
 
 /**
  * Adds and removes TXT records at Cloudflare, in any zone that the token may change. Its standard name servers go on answering from a
- * wildcard for a name that only has records below it, so no {@link WildcardAliases} are added here.
+ * wildcard for a name that only has records below it, so no {@link WildcardPreservingCnames} are added here.
  */
-final class CloudflareTxtRecords implements TxtRecords {
+final class CloudflareTxtRecords implements TxtRecordClient {
     // The lowest TTL that all of Cloudflare's plans allow.
     private static final int TTL = 60;
 

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.dns.Change;
+import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.OwnerTag;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.Cloudflare;
@@ -28,7 +28,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * the call that creates it. The API has no conditional updates, so the two steps of
  * {@link org.bolabaden.outrider.apply.dns.ZonePlanner} are the only protection against races.
  */
-final class CloudflareZone implements Zone {
+final class CloudflareZone implements DnsZoneClient {
     private static final int PER_PAGE = 100;
     // A name with more pages of records cannot be one of Outrider's. The limit also ends the paging of a server that
     // never stops.
@@ -38,11 +38,11 @@ final class CloudflareZone implements Zone {
     private final Cloudflare settings;
     private final Map<String, String> environment;
     private final VertxHttpClient web;
-    private final RequestBudget budget;
+    private final CloudflareRateLimiter budget;
     private final Set<String> aliases = new HashSet<>();
     private Optional<String> found = Optional.empty();
 
-    CloudflareZone(Cloudflare settings, Map<String, String> environment, VertxHttpClient web, RequestBudget budget) {
+    CloudflareZone(Cloudflare settings, Map<String, String> environment, VertxHttpClient web, CloudflareRateLimiter budget) {
         this.settings = settings;
         this.environment = environment;
         this.web = web;
@@ -51,7 +51,7 @@ final class CloudflareZone implements Zone {
 
     @Override
     public List<ZoneRecord> records(List<String> names) throws ZoneException, InterruptedException {
-        ProviderCredentials secrets = secrets();
+        CloudflareCredentials secrets = secrets();
         String zone = zone(secrets, names);
         List<ZoneRecord> records = new ArrayList<>();
         aliases.clear();
@@ -76,10 +76,10 @@ final class CloudflareZone implements Zone {
 
     @Override
     public Duration leastPause(int names, int nodes) {
-        return RequestBudget.shared((long) nodes * names * Math.ceilDiv(nodes, PER_PAGE));
+        return CloudflareRateLimiter.shared((long) nodes * names * Math.ceilDiv(nodes, PER_PAGE));
     }
 
-    private List<JsonNode> pages(ProviderCredentials secrets, String path) throws ZoneException, InterruptedException {
+    private List<JsonNode> pages(CloudflareCredentials secrets, String path) throws ZoneException, InterruptedException {
         List<JsonNode> all = new ArrayList<>();
         for (int page = 1; page <= MAX_PAGES; page++) {
             JsonNode answer = call(secrets, HttpMethod.GET, path + "&per_page=" + PER_PAGE + "&page=" + page, "");
@@ -93,18 +93,18 @@ final class CloudflareZone implements Zone {
     }
 
     @Override
-    public void apply(Change change) throws ZoneException, InterruptedException {
-        ProviderCredentials secrets = secrets();
+    public void apply(ZoneChange change) throws ZoneException, InterruptedException {
+        CloudflareCredentials secrets = secrets();
         String records = "/zones/" + zone(secrets, List.of(change.record().key().name())) + "/dns_records";
         switch (change) {
-            case Change.Create create -> create(secrets, records, create.record());
-            case Change.Update update ->
+            case ZoneChange.Create create -> create(secrets, records, create.record());
+            case ZoneChange.Update update ->
                 call(
                         secrets,
                         HttpMethod.PATCH,
                         records + "/" + encoded(update.before().id()),
                         body(update.record()));
-            case Change.Delete delete ->
+            case ZoneChange.Delete delete ->
                 call(
                         secrets,
                         HttpMethod.DELETE,
@@ -117,7 +117,7 @@ final class CloudflareZone implements Zone {
      * Creates a record, and deletes it again if it got another name. The wrong zone appends its own name, and would
      * keep that record forever.
      */
-    private void create(ProviderCredentials secrets, String records, ZoneRecord record)
+    private void create(CloudflareCredentials secrets, String records, ZoneRecord record)
             throws ZoneException, InterruptedException {
         JsonNode made = call(secrets, HttpMethod.POST, records, body(record)).path("result");
         String name = made.path("name").asText();
@@ -130,7 +130,7 @@ final class CloudflareZone implements Zone {
             throw ZoneException.because("Cloudflare: the zone created " + name + " instead of "
                     + record.key().name() + ", so the zone ID seems to be that of another domain."
                             + " Outrider has removed the record; check "
-                    + ProviderCredentials.ZONE);
+                    + CloudflareCredentials.ZONE);
         }
     }
 
@@ -154,16 +154,16 @@ final class CloudflareZone implements Zone {
         return body.toString();
     }
 
-    private ProviderCredentials secrets() throws ZoneException {
+    private CloudflareCredentials secrets() throws ZoneException {
         try {
-            return ProviderCredentials.read(settings, environment);
+            return CloudflareCredentials.read(settings, environment);
         } catch (IOException missing) {
             throw ZoneException.because(String.valueOf(missing.getMessage()));
         }
     }
 
     /** Returns the zone's id: the configured one, or else the id of the zone that has the names. */
-    private String zone(ProviderCredentials secrets, List<String> names) throws ZoneException, InterruptedException {
+    private String zone(CloudflareCredentials secrets, List<String> names) throws ZoneException, InterruptedException {
         Optional<String> known = secrets.zone().or(() -> found);
         if (known.isPresent()) {
             return known.get();
@@ -180,7 +180,7 @@ final class CloudflareZone implements Zone {
         }
         throw ZoneException.because(
                 "Cloudflare: the token sees no zone " + String.join(" or ", candidates) + "; set "
-                        + ProviderCredentials.ZONE + ", or use a token with the permissions Zone Read and DNS Edit for that zone");
+                        + CloudflareCredentials.ZONE + ", or use a token with the permissions Zone Read and DNS Edit for that zone");
     }
 
     /** Returns the possible names of the zone that contains this name, the longest first. */
@@ -204,7 +204,7 @@ final class CloudflareZone implements Zone {
         return call(secrets(), method, path, body);
     }
 
-    private JsonNode call(ProviderCredentials secrets, HttpMethod method, String path, String body)
+    private JsonNode call(CloudflareCredentials secrets, HttpMethod method, String path, String body)
             throws ZoneException, InterruptedException {
         budget.take();
         URI url = URI.create(settings.api().toString().replaceFirst("/$", "") + path);

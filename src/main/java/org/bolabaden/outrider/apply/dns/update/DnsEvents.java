@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.dns.Change;
+import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
 import org.bolabaden.outrider.apply.dns.RecordKey;
 import org.bolabaden.outrider.apply.dns.RecordSetPlan;
@@ -25,13 +25,13 @@ final class DnsEvents {
         this.events = events;
     }
 
-    void made(Change change) {
+    void made(ZoneChange change) {
         RecordKey key = change.record().key();
         event(change.purpose(), key)
                 .ifPresent(event -> events.emit(event.reason(change.words() + ": " + change.reason())));
     }
 
-    private Optional<Event> event(Change.Purpose purpose, RecordKey key) {
+    private Optional<Event> event(ZoneChange.Purpose purpose, RecordKey key) {
         return switch (purpose) {
             case PUBLISH -> Optional.of(Event.info(withdrawn.remove(key) ? "dns_restored" : "dns_updated"));
             case RESCUE -> {

@@ -12,14 +12,14 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
-import org.bolabaden.outrider.apply.dns.DuplicateNodeNames;
+import org.bolabaden.outrider.apply.dns.NodeNameConflictPlanner;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,8 +41,8 @@ public final class DnsRecordsStage implements Stage {
     private final DnsMetrics counts;
     // Remembers the public addresses that this node has had. It is kept when the DNS settings change, so that a record
     // with an earlier address is not taken for another machine's.
-    private final DuplicateNodeNames namesakes = new DuplicateNodeNames();
-    private volatile @Nullable RecordUpdater updater;
+    private final NodeNameConflictPlanner namesakes = new NodeNameConflictPlanner();
+    private volatile @Nullable DnsUpdateWorker updater;
 
     /**
      * The facts that this stage gets from other stages.
@@ -105,7 +105,7 @@ public final class DnsRecordsStage implements Stage {
      * Maintains the records of these settings from now on. If they are empty, it stops and leaves the zone as it is.
      */
     public synchronized void follow(Optional<DnsSettings> settings) {
-        RecordUpdater before = updater;
+        DnsUpdateWorker before = updater;
         if (before != null && settings.filter(before.settings()::equals).isPresent()) {
             return;
         }
@@ -117,17 +117,17 @@ public final class DnsRecordsStage implements Stage {
         }
         counts.begin();
         VertxHttpClient web = caller(vertx);
-        updater = new RecordUpdater(
+        updater = new DnsUpdateWorker(
                 settings.get(),
                 seams,
-                new RecordUpdater.Tools(
-                        Zone.of(settings.get(), environment, web),
+                new DnsUpdateWorker.Tools(
+                        DnsZoneClient.of(settings.get(), environment, web),
                         namesakes,
                         new PublicIpFinder(web),
                         settings.get()
                                 .withdrawal()
                                 .edge()
-                                .map(check -> new ProxyHealthCheck(check, fitness.deadEdge(), vertx, events)),
+                                .map(check -> new LocalProxyHealthCheck(check, fitness.deadEdge(), vertx, events)),
                         fitness.unserved(),
                         fitness.belonging(),
                         events,
@@ -137,17 +137,17 @@ public final class DnsRecordsStage implements Stage {
 
     /** Returns the state of the records, or empty if this node maintains none. */
     public Optional<DnsStatus> status() {
-        return Optional.ofNullable(updater).map(RecordUpdater::status);
+        return Optional.ofNullable(updater).map(DnsUpdateWorker::status);
     }
 
     @Override
-    public Stream<Heartbeat> heartbeats() {
-        return Stream.ofNullable(updater).map(RecordUpdater::pulse);
+    public Stream<ThreadHeartbeat> heartbeats() {
+        return Stream.ofNullable(updater).map(DnsUpdateWorker::pulse);
     }
 
     /** Ends the thread, and leaves the zone as it is. */
     @Override
     public synchronized void close() {
-        Optional.ofNullable(updater).ifPresent(RecordUpdater::close);
+        Optional.ofNullable(updater).ifPresent(DnsUpdateWorker::close);
     }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.bolabaden.outrider.apply.dns.DesiredRecord;
-import org.bolabaden.outrider.apply.dns.PublicAddress;
+import org.bolabaden.outrider.apply.dns.PublicAddressClassifier;
 import org.bolabaden.outrider.apply.dns.PublicIpVote;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.AddressSource;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
@@ -66,7 +66,7 @@ record PublicIpFinder(VertxHttpClient web) {
             }
             List<InetAddress> all = one.inetAddresses()
                     .filter(address -> !address.isLinkLocalAddress() && !address.isMulticastAddress())
-                    .filter(address -> source.privateToo() || PublicAddress.isPublic(address))
+                    .filter(address -> source.privateToo() || PublicAddressClassifier.isPublic(address))
                     .toList();
             String missing = source.name() + " has no " + (source.privateToo() ? "" : "public ") + "address for record type ";
             return type -> known(first(all, type), missing + type);
@@ -103,7 +103,7 @@ record PublicIpFinder(VertxHttpClient web) {
             throw new IOException("'" + brief(text) + "' is not an IP address");
         }
         InetAddress address = InetAddress.ofLiteral(text);
-        if (!PublicAddress.isPublic(address)) {
+        if (!PublicAddressClassifier.isPublic(address)) {
             throw new IOException(text + " is not a public address");
         }
         return address;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.apply.dns.Change;
+import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.DesiredRecords;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
 import org.bolabaden.outrider.apply.dns.RecordSetPlan;
@@ -16,9 +16,9 @@ import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
 
 /** Withdraws the records of another node that leaves the fleet and cannot withdraw them itself. The last record of a name stays. */
-public record RemovedNodeCleanup(String name, Consumer<Change> made) implements ZoneReconciler.Witness {
-    private static final Set<Change.Purpose> OF_PEER =
-            Set.of(Change.Purpose.ANNOUNCE_PEER, Change.Purpose.WITHDRAW_PEER);
+public record RemovedNodeCleanup(String name, Consumer<ZoneChange> made) implements ZoneReconciler.Witness {
+    private static final Set<ZoneChange.Purpose> OF_PEER =
+            Set.of(ZoneChange.Purpose.ANNOUNCE_PEER, ZoneChange.Purpose.WITHDRAW_PEER);
 
     /**
      * Deletes the removed node's DNS records. Returns those that had to stay, because this node has no record of their
@@ -33,7 +33,7 @@ public record RemovedNodeCleanup(String name, Consumer<Change> made) implements 
         DesiredRecords wanted = new DesiredRecordsInput(false, Optional.empty(), Map.of(), Set.of(name))
                 .wanted(own, settings, new PublicIpFinder(web).find(settings.address(), settings.types()));
         return new ZoneReconciler(
-                        Zone.of(settings, environment, web),
+                        DnsZoneClient.of(settings, environment, web),
                         settings.names(),
                         () -> wanted,
                         RemovedNodeCleanup::plan,
@@ -63,7 +63,7 @@ public record RemovedNodeCleanup(String name, Consumer<Change> made) implements 
     }
 
     @Override
-    public void made(Change change) {
+    public void made(ZoneChange change) {
         made.accept(change);
     }
 }

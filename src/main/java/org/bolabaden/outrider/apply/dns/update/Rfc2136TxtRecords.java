@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 
 /** Adds and removes TXT records by dynamic updates (RFC 2136), in any zone of the server. */
-final class Rfc2136TxtRecords implements TxtRecords {
+final class Rfc2136TxtRecords implements TxtRecordClient {
     private static final int TTL = 10;
 
     private final DnsSettings.Rfc2136 settings;
@@ -62,7 +62,7 @@ final class Rfc2136TxtRecords implements TxtRecords {
     public void add(Text text) throws ZoneException {
         try {
             DynamicUpdateClient zone = open(text.name());
-            new WildcardAliases(zone).add(text);
+            new WildcardPreservingCnames(zone).add(text);
             // Require that the name is no CNAME. The server would otherwise ignore the record and still report success.
             if (!zone.update(
                     List.of(WireRecord.absent(text.name(), WireRecord.CNAME)),
@@ -83,7 +83,7 @@ final class Rfc2136TxtRecords implements TxtRecords {
             zone.update(
                     List.of(),
                     List.of(WireRecord.text(text.name(), text.value(), 0).removed()));
-            new WildcardAliases(zone).remove(text);
+            new WildcardPreservingCnames(zone).remove(text);
         } catch (IOException failed) {
             throw failure(failed);
         }

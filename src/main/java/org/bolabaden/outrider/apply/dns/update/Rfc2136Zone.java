@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.apply.dns.Change;
+import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.OwnerTag;
 import org.bolabaden.outrider.apply.dns.RecordKey;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
@@ -24,7 +24,7 @@ import org.bolabaden.outrider.config.registry.settings.DnsSettings.Rfc2136;
  * {@code _outrider._wildcard} for a wildcard. A record and its mark are changed in one atomic update, which requires
  * that both sets are exactly as they were read.
  */
-final class Rfc2136Zone implements Zone {
+final class Rfc2136Zone implements DnsZoneClient {
     private static final String MARKS = "_outrider.";
     private static final int LONGEST_TEXT = 255;
     private static final int NXDOMAIN = 3;
@@ -161,7 +161,7 @@ final class Rfc2136Zone implements Zone {
     }
 
     @Override
-    public void apply(Change change) throws ZoneException {
+    public void apply(ZoneChange change) throws ZoneException {
         RecordKey set = change.record().key();
         // An update requires the name's records to be exactly as last read. So forget them here: a second change to
         // this name must read the zone again.
@@ -194,15 +194,15 @@ final class Rfc2136Zone implements Zone {
         set.forEach(record -> demands.add(record.demanded()));
     }
 
-    private List<WireRecord> changes(Change change) throws ZoneException {
+    private List<WireRecord> changes(ZoneChange change) throws ZoneException {
         List<WireRecord> changes = new ArrayList<>();
         switch (change) {
-            case Change.Create create -> add(changes, create.record());
-            case Change.Update update -> {
+            case ZoneChange.Create create -> add(changes, create.record());
+            case ZoneChange.Update update -> {
                 remove(changes, update.before());
                 add(changes, update.record());
             }
-            case Change.Delete delete -> remove(changes, delete.record());
+            case ZoneChange.Delete delete -> remove(changes, delete.record());
         }
         return changes;
     }

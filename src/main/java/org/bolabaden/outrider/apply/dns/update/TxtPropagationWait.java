@@ -38,7 +38,7 @@ public record TxtPropagationWait(int port, Duration longest, Duration blind, Lis
      * @param refusals how many orders in a row may have failed for a missing record
      * @return the servers that answer and still lack a record
      */
-    public List<String> await(TxtRecords zone, List<TxtRecords.Text> texts, boolean hurried, int refusals)
+    public List<String> await(TxtRecordClient zone, List<TxtRecordClient.Text> texts, boolean hurried, int refusals)
             throws InterruptedException {
         Deadline end = Deadline.after(longest);
         Deadline endIfUnseen = hurried ? Deadline.after(blind) : end;
@@ -58,7 +58,7 @@ public record TxtPropagationWait(int port, Duration longest, Duration blind, Lis
     }
 
     /** Removes the servers that have all records or cannot be queried. Returns true if one has them. */
-    private boolean dropThoseThatHave(List<TxtRecords.Text> texts, List<String> hosts) {
+    private boolean dropThoseThatHave(List<TxtRecordClient.Text> texts, List<String> hosts) {
         boolean seen = false;
         for (String host : List.copyOf(hosts)) {
             try {
@@ -73,8 +73,8 @@ public record TxtPropagationWait(int port, Duration longest, Duration blind, Lis
         return seen;
     }
 
-    private static boolean hasAll(NameServerClient server, List<TxtRecords.Text> texts) throws IOException {
-        for (TxtRecords.Text text : texts) {
+    private static boolean hasAll(NameServerClient server, List<TxtRecordClient.Text> texts) throws IOException {
+        for (TxtRecordClient.Text text : texts) {
             if (!has(server, text)) {
                 return false;
             }
@@ -82,7 +82,7 @@ public record TxtPropagationWait(int port, Duration longest, Duration blind, Lis
         return true;
     }
 
-    private static boolean has(NameServerClient server, TxtRecords.Text text) throws IOException {
+    private static boolean has(NameServerClient server, TxtRecordClient.Text text) throws IOException {
         WireMessage.Answer answer = server.query(text.name(), WireRecord.TXT, Optional.empty());
         // A server that refuses, or has lost the zone, is skipped, as resolvers skip it too.
         if (answer.rcode() != 0 && !NameServerClient.words(answer.rcode()).equals("NXDOMAIN")) {

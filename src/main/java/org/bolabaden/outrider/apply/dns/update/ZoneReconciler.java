@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.apply.dns.Change;
+import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.DesiredRecord;
 import org.bolabaden.outrider.apply.dns.DesiredRecords;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
@@ -15,7 +15,7 @@ import org.bolabaden.outrider.apply.dns.ZoneRecord;
 
 /** Reads the zone, changes it, and reads it again, until there is nothing to change. */
 record ZoneReconciler(
-        Zone zone, List<String> names, Supplier<DesiredRecords> wanted, Planning planning, Witness witness) {
+        DnsZoneClient zone, List<String> names, Supplier<DesiredRecords> wanted, Planning planning, Witness witness) {
     // Limits how often one update reads the zone. A withdrawal needs three readings: before marking the record as
     // leaving, before deleting it, and to confirm. The rest allows for concurrent changes by other nodes.
     private static final int MAX_READINGS = 10;
@@ -31,7 +31,7 @@ record ZoneReconciler(
         void read(List<DnsStatus.OfSet> sets);
 
         /** Called after a change was made to the zone. */
-        void made(Change change);
+        void made(ZoneChange change);
     }
 
     /**
@@ -48,7 +48,7 @@ record ZoneReconciler(
             }
             List<DnsStatus.OfSet> sets = look(zone, names, wanted.get(), planning);
             witness.read(sets);
-            List<Change> changes =
+            List<ZoneChange> changes =
                     sets.stream().flatMap(set -> set.plan().changes().stream()).toList();
             if (changes.isEmpty()) {
                 return sets;
@@ -60,7 +60,7 @@ record ZoneReconciler(
     }
 
     /** Reads the zone and plans its changes, without making them. */
-    static List<DnsStatus.OfSet> look(Zone zone, List<String> names, DesiredRecords wanted, Planning planning)
+    static List<DnsStatus.OfSet> look(DnsZoneClient zone, List<String> names, DesiredRecords wanted, Planning planning)
             throws ZoneException, InterruptedException {
         List<ZoneRecord> observed = zone.records(names);
         return planning.plan(wanted, observed).stream()
@@ -82,10 +82,10 @@ record ZoneReconciler(
     }
 
     /** Applies the changes. A name that has changed since it was read is left for the next reading. */
-    private Optional<ZoneException> apply(List<Change> changes) throws ZoneException, InterruptedException {
+    private Optional<ZoneException> apply(List<ZoneChange> changes) throws ZoneException, InterruptedException {
         Optional<ZoneException> conflict = Optional.empty();
         Set<String> changed = new HashSet<>();
-        for (Change change : changes) {
+        for (ZoneChange change : changes) {
             String name = change.record().key().name();
             if (changed.contains(name)) {
                 continue;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.apply.haproxy.files.ConfigLineTokenizer;
-import org.bolabaden.outrider.apply.haproxy.files.UserSections;
+import org.bolabaden.outrider.apply.haproxy.files.HandWrittenConfigSections;
 
 /**
  * A section of a haproxy.cfg.
@@ -66,7 +66,7 @@ public record ProxySection(String kind, String name, int number, List<Line> line
         int number = 0;
         for (String written : text.lines().toList()) {
             Line line = new Line(++number, words(written));
-            if (UserSections.begins(line.word(0))) {
+            if (HandWrittenConfigSections.begins(line.word(0))) {
                 sections.add(begunBy(line, defaults));
             } else if (!line.words.isEmpty()) {
                 sections.getLast().lines.add(line);

@@ -4,9 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.ActiveCopy;
+import org.bolabaden.outrider.config.registry.ActiveReplicaChoice;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -40,7 +40,7 @@ public final class ActivePassiveBackends {
                 || service.route().isEmpty()) {
             return;
         }
-        for (EntryPointForwarding variant : service.route().orElseThrow().variants()) {
+        for (RouteForwardingPlan variant : service.route().orElseThrow().variants()) {
             pools.put(
                     HopBackendNames.ofWebSockets(service.name(), variant.scheme()),
                     pool(
@@ -50,7 +50,7 @@ public final class ActivePassiveBackends {
         }
     }
 
-    private static SinglePrimaryBackends.Pool pool(ServiceName service, Stream<NodeName> nodes, ActiveCopy turn) {
+    private static SinglePrimaryBackends.Pool pool(ServiceName service, Stream<NodeName> nodes, ActiveReplicaChoice turn) {
         return new SinglePrimaryBackends.Pool(
                 service,
                 nodes.collect(Collectors.toMap(NodeName::value, NodeName::value)),

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.desired.UserBackendWeights.Found;
+import org.bolabaden.outrider.apply.haproxy.desired.HandWrittenBackendWeights.Found;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -139,7 +139,7 @@ public record DesiredState(List<Pool> pools) {
             ActualState actual,
             Predicate<ServerRef> backups,
             Set<ServerRef> foreignWeights,
-            HaproxyCheckInference checks,
+            HealthCheckTypeDetector checks,
             UserHaproxyConfig userFiles) {
         Map<String, List<ServerState>> members = actual.byBackend();
         Translation translation = new Translation(
@@ -152,7 +152,7 @@ public record DesiredState(List<Pool> pools) {
                 binding.surplus(actual),
                 actual.backends(),
                 members);
-        return new DesiredState(Stream.concat(translation.pools(plan), HopBackends.pools(plan, actual))
+        return new DesiredState(Stream.concat(translation.pools(plan), PeerForwardingBackends.pools(plan, actual))
                 .filter(pool -> !pool.handWritten() || !pool.servers().isEmpty())
                 .map(pool -> LastServerGuard.kept(pool, actual, members))
                 .toList());
@@ -171,7 +171,7 @@ public record DesiredState(List<Pool> pools) {
             ActualState actual,
             Predicate<ServerRef> backups,
             Set<ServerRef> foreignWeights,
-            HaproxyCheckInference checks,
+            HealthCheckTypeDetector checks,
             UserHaproxyConfig userFiles,
             Map<String, List<ServerRef>> surplus,
             Set<String> present,
@@ -187,14 +187,14 @@ public record DesiredState(List<Pool> pools) {
                             .filter(backend -> !HopBackendNames.isOne(backend))
                             .flatMap(backend -> Stream.concat(
                                     Stream.of(pool(service, backend)),
-                                    localPool(service, DerivedBackends.local(backend)).stream())));
+                                    localPool(service, AuxiliaryBackendNames.local(backend)).stream())));
         }
 
         private Pool pool(ServicePlan service, String backend) {
             boolean hasLocal = service.service().hasLocal()
                     && !service.exclusive()
                     && !service.options().shared();
-            String edge = DerivedBackends.edge(backend);
+            String edge = AuxiliaryBackendNames.edge(backend);
             boolean followed = service.service().isFollowed();
             List<Server> servers = service.servers().stream()
                     .filter(server -> !followed
@@ -213,12 +213,12 @@ public record DesiredState(List<Pool> pools) {
             if (servers.isEmpty()
                     || !(followed
                             || ofUser
-                            || UserBackendWeights.is(found.values(), asksMoreThanOurs(service, backend)))) {
+                            || HandWrittenBackendWeights.is(found.values(), asksMoreThanOurs(service, backend)))) {
                 return new Pool(servers, leftOver, service.exclusive(), followed);
             }
             List<ServerState> all = members.getOrDefault(backend, List.of());
             ProxyStats whole = actual.backendStats().get(backend);
-            UserBackendWeights written = new UserBackendWeights(
+            HandWrittenBackendWeights written = new HandWrittenBackendWeights(
                     List.copyOf(found.values()),
                     service.options().shared(),
                     whole == null ? "" : whole.algorithm(),
@@ -257,7 +257,7 @@ public record DesiredState(List<Pool> pools) {
         }
 
         /** Adjusts the server's weight and address where the user's haproxy.cfg takes precedence. */
-        private Server asWritten(Server server, @Nullable Found found, UserBackendWeights written, boolean exclusive) {
+        private Server asWritten(Server server, @Nullable Found found, HandWrittenBackendWeights written, boolean exclusive) {
             if (found == null) {
                 return server;
             }

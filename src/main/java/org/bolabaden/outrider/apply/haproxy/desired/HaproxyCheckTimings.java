@@ -58,7 +58,7 @@ public final class HaproxyCheckTimings {
         }
         Written written = line(backends.getOrDefault(server.backend(), Map.of()), server.server());
         boolean deliberate = (written.fall() || row.fall() != DEFAULT_FALL)
-                && HaproxyCheckInference.asks(HaproxyCheckInference.result(row));
+                && HealthCheckTypeDetector.asks(HealthCheckTypeDetector.result(row));
         return Optional.of(new HaproxyCheckTiming(row.fall(), written.interval(), deliberate));
     }
 

@@ -22,12 +22,12 @@ import org.bolabaden.outrider.support.observe.MemoizedResult;
  * the last translation is used again while all that it rests on is the same. Confined to the applier's thread.
  */
 public final class PlanTranslator {
-    private final HaproxyCheckInference checks;
+    private final HealthCheckTypeDetector checks;
     private final MemoizedResult<ServerMapping> lastMapping = new MemoizedResult<>();
     private final MemoizedResult<DesiredState> lastDesired = new MemoizedResult<>();
     private ServerMapping mapping = ServerMapping.NONE;
 
-    public PlanTranslator(HaproxyCheckInference checks) {
+    public PlanTranslator(HealthCheckTypeDetector checks) {
         this.checks = checks;
     }
 

@@ -45,7 +45,7 @@ public record ServerMapping(
      */
     Map<String, List<ServerRef>> surplus(ActualState actual) {
         Set<String> driven = new HashSet<>(backends.values());
-        backends.values().forEach(backend -> driven.add(DerivedBackends.edge(backend)));
+        backends.values().forEach(backend -> driven.add(AuxiliaryBackendNames.edge(backend)));
         Set<ServerRef> bound = new HashSet<>(servers.values());
         return actual.servers().keySet().stream()
                 .filter(ref -> driven.contains(ref.backend()) && !bound.contains(ref) && isOurs(ref.server()))

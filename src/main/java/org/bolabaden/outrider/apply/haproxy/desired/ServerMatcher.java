@@ -19,7 +19,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.FollowedServer;
+import org.bolabaden.outrider.config.registry.FollowedHaproxyServer;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -93,7 +93,7 @@ public final class ServerMatcher {
 
     private ServerMapping bind() {
         services.stream().filter(Service::isFollowed).forEach(this::bindFollowed);
-        bindBackends(HopBackends::names);
+        bindBackends(PeerForwardingBackends::names);
         bindBackends(service -> Stream.of(service.name().value()));
         bindBackends(service -> Stream.ofNullable(previous.backends().get(service.name()))
                 .filter(name -> !HopBackendNames.isOne(name)));
@@ -106,23 +106,23 @@ public final class ServerMatcher {
         for (Service service : services) {
             String backend = service.isFollowed() ? null : backends.get(service.name());
             if (backend != null && HopBackendNames.isOne(backend)) {
-                bindServers(service.backends(), owner -> Stream.of(HopBackends.server(backend, owner)));
+                bindServers(service.backends(), owner -> Stream.of(PeerForwardingBackends.server(backend, owner)));
             } else if (backend != null) {
                 bindServers(
-                        DerivedBackends.edge(backend),
+                        AuxiliaryBackendNames.edge(backend),
                         service.backends().stream()
                                 .filter(one -> one.url().isPresent())
                                 .toList());
                 bindServers(backend, service.backends());
             }
         }
-        return new ServerMapping(backends, servers, HopBackends.sharing(services, present.keySet()));
+        return new ServerMapping(backends, servers, PeerForwardingBackends.sharing(services, present.keySet()));
     }
 
     /** A followed server that HAProxy has moved since is another one, for which the verdict does not hold. */
     private void bindFollowed(Service service) {
         for (Backend backend : service.backends()) {
-            FollowedServer server = backend.followed().orElseThrow();
+            FollowedHaproxyServer server = backend.followed().orElseThrow();
             actual.server(new ServerRef(server.backend(), server.name()))
                     .filter(now -> now.unresolved() || now.address().equals(literal(backend)))
                     .filter(now ->
@@ -177,7 +177,7 @@ public final class ServerMatcher {
     private void bindOnlyCandidates(Function<List<ServerState>, Optional<ServiceName>> owner) {
         Map<ServiceName, List<String>> candidates = new LinkedHashMap<>();
         present.forEach((name, states) -> {
-            if (!claimed.contains(name) && !DerivedBackends.isOne(name)) {
+            if (!claimed.contains(name) && !AuxiliaryBackendNames.isOne(name)) {
                 owner.apply(states).ifPresent(service -> add(candidates, service, name));
             }
         });

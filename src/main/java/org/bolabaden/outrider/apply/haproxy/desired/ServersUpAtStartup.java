@@ -50,6 +50,6 @@ public record ServersUpAtStartup(Map<BackendId, InetAddress> serving) {
                 .flatMap(actual::server)
                 .filter(server ->
                         server.serving() && server.port() == backend.address().port())
-                .flatMap(RuntimeAddresses::real);
+                .flatMap(UnresolvedAddressFallback::real);
     }
 }

@@ -12,18 +12,18 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.apply.render.check.Candidate;
-import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 
 /**
  * Finds the faults that {@code haproxy -c} cannot: an address that is not this machine's, a port that another program
  * holds, and a port that is bound twice. HAProxy would try for 2 s and then go on with its old file.
  *
- * <p>Each address that the files on disk do not bind yet is tried by {@link BindProbes}, unless HAProxy runs in
+ * <p>Each address that the files on disk do not bind yet is tried by {@link TrialPortBinder}, unless HAProxy runs in
  * another network namespace.
  */
-public final class BindCheck implements OutputCheck {
+public final class BindCheck implements RenderedConfigCheck {
     private final NetworkNamespaceCheck network;
 
     /**
@@ -36,16 +36,16 @@ public final class BindCheck implements OutputCheck {
     }
 
     @Override
-    public List<String> problems(List<Candidate> candidates) {
-        List<Candidate> ours = candidates.stream()
+    public List<String> problems(List<CandidateConfigFile> candidates) {
+        List<CandidateConfigFile> ours = candidates.stream()
                 .filter(candidate -> candidate.proxy() == ProxyKind.HAPROXY)
                 .toList();
         List<String> problems = new ArrayList<>();
         Set<BindAddress> known = onDisk(ours);
         Map<BindAddress, Path> seen = new HashMap<>();
-        BindProbes trials = new BindProbes();
+        TrialPortBinder trials = new TrialPortBinder();
         boolean sameNetwork = network.isOurs();
-        for (Candidate candidate : ours) {
+        for (CandidateConfigFile candidate : ours) {
             Path output = candidate.template().output();
             for (BindAddress bind : BindAddress.parse(candidate.text())) {
                 Path first = seen.putIfAbsent(bind, output);
@@ -63,9 +63,9 @@ public final class BindCheck implements OutputCheck {
     }
 
     /** Returns the addresses that HAProxy's files on disk bind already; a bind may move from one file to another. */
-    private static Set<BindAddress> onDisk(List<Candidate> candidates) {
+    private static Set<BindAddress> onDisk(List<CandidateConfigFile> candidates) {
         Set<BindAddress> known = new HashSet<>();
-        for (Candidate candidate : candidates) {
+        for (CandidateConfigFile candidate : candidates) {
             try {
                 known.addAll(
                         BindAddress.parse(Files.readString(candidate.template().output())));

@@ -45,7 +45,7 @@ final class OccupiedPorts {
         Set<BindAddress> haproxyBinds =
                 Set.copyOf(BindAddress.parse(earlier.file().orElse("")));
         Set<String> notes = earlier.force() ? Set.of() : notes(earlier);
-        BindProbes trials = new BindProbes();
+        TrialPortBinder trials = new TrialPortBinder();
         Map<String, String> held = new TreeMap<>();
         for (ServiceModel service : model.tcp()) {
             if (!service.notBound().isEmpty()) {
@@ -70,7 +70,7 @@ final class OccupiedPorts {
      * Returns true if the PROXY hop's port can be bound. If not, discovery reports the missing listener and keeps using
      * the hop by headers.
      */
-    private static boolean canBindHop(TemplateModel model, Set<BindAddress> haproxyBinds, BindProbes trials) {
+    private static boolean canBindHop(TemplateModel model, Set<BindAddress> haproxyBinds, TrialPortBinder trials) {
         String wanted = model.hop().bind().isEmpty()
                 ? model.maintenance().bind()
                 : model.hop().bind();
@@ -81,12 +81,12 @@ final class OccupiedPorts {
     }
 
     private static boolean isHeld(
-            ServiceModel service, HaproxyModel haproxy, Set<BindAddress> haproxyBinds, BindProbes trials) {
+            ServiceModel service, HaproxyModel haproxy, Set<BindAddress> haproxyBinds, TrialPortBinder trials) {
         return haproxy.tcpBinds(service.port()).stream()
                 .flatMap(bind -> BindAddress.parse("bind " + bind).stream())
                 .map(bind -> trials.fault(bind, haproxyBinds))
                 .flatMap(Optional::stream)
-                .anyMatch(fault -> fault.startsWith(BindProbes.HELD));
+                .anyMatch(fault -> fault.startsWith(TrialPortBinder.HELD));
     }
 
     private static Set<String> notes(PreviousOutput earlier) {

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.PreservedConfigModel;
@@ -53,21 +53,21 @@ final class PreservedUserSettings {
                 // With no user settings to copy, use the standard ones only for a new file. Adding them to a file that
                 // an older release rendered would change how HAProxy runs.
                 .orElseGet(
-                        () -> kept(UserSections.split(file.isPresent() || !haproxy.global() ? "" : standard), haproxy));
+                        () -> kept(HandWrittenConfigSections.split(file.isPresent() || !haproxy.global() ? "" : standard), haproxy));
     }
 
     private static boolean isSource(String text) {
-        return !OutputCheck.isOurs(text) || hasPart(text);
+        return !RenderedConfigCheck.isOurs(text) || hasPart(text);
     }
 
     private static boolean hasPart(String text) {
         return text.contains("\n" + BEGIN + "\n");
     }
 
-    private static List<UserSections.Section> sections(String text, HaproxyModel haproxy) {
+    private static List<HandWrittenConfigSections.Section> sections(String text, HaproxyModel haproxy) {
         return hasPart(text)
-                ? UserSections.split(marked(text))
-                : UserSections.split(text).stream()
+                ? HandWrittenConfigSections.split(marked(text))
+                : HandWrittenConfigSections.split(text).stream()
                         .filter(section -> !section.word().isEmpty())
                         .filter(section -> !SERVING.contains(section.word())
                                 && !OURS.matcher(section.lines().getFirst().strip())
@@ -86,9 +86,9 @@ final class PreservedUserSettings {
                 && BLOCK.matcher(one).replaceAll("").equals(BLOCK.matcher(other).replaceAll(""));
     }
 
-    private static PreservedConfigModel kept(List<UserSections.Section> sections, HaproxyModel haproxy) {
-        List<UserSections.Section> settings = new ArrayList<>();
-        List<UserSections.Section> defaults = new ArrayList<>();
+    private static PreservedConfigModel kept(List<HandWrittenConfigSections.Section> sections, HaproxyModel haproxy) {
+        List<HandWrittenConfigSections.Section> settings = new ArrayList<>();
+        List<HandWrittenConfigSections.Section> defaults = new ArrayList<>();
         sections.forEach(section -> (section.word().equals("defaults") ? defaults : settings).add(section));
         boolean socket = global(settings).anyMatch(line -> isSocket(line, haproxy.socket()));
         boolean logs = global(settings).anyMatch(line -> line.strip().startsWith("log "))
@@ -100,17 +100,17 @@ final class PreservedUserSettings {
     }
 
     /** Returns the user's global lines. Lines before the first section continue our own global section. */
-    private static Stream<String> global(List<UserSections.Section> settings) {
+    private static Stream<String> global(List<HandWrittenConfigSections.Section> settings) {
         return lines(settings.stream()
                 .filter(section -> section.word().isEmpty() || section.word().equals("global"))
                 .toList());
     }
 
-    private static Stream<String> lines(List<UserSections.Section> sections) {
+    private static Stream<String> lines(List<HandWrittenConfigSections.Section> sections) {
         return sections.stream().flatMap(section -> section.lines().stream());
     }
 
-    private static String block(List<UserSections.Section> sections) {
+    private static String block(List<HandWrittenConfigSections.Section> sections) {
         StringBuilder text = new StringBuilder(BEGIN).append('\n');
         sections.forEach(
                 section -> section.lines().forEach(line -> text.append(line).append('\n')));
@@ -121,7 +121,7 @@ final class PreservedUserSettings {
      * Adapts the user's {@code global} section to stand beside ours. A runtime socket at our address gets the rights
      * that we need. {@code daemon} is dropped, since the program that starts HAProxy decides that.
      */
-    private static UserSections.Section adopted(UserSections.Section global, HaproxyModel haproxy) {
+    private static HandWrittenConfigSections.Section adopted(HandWrittenConfigSections.Section global, HaproxyModel haproxy) {
         List<String> lines = new ArrayList<>();
         for (String line : global.lines()) {
             boolean clashes = line.strip().equals("daemon")
@@ -132,7 +132,7 @@ final class PreservedUserSettings {
                 lines.add(isSocket(line, haproxy.socket()) ? forUs(line) : line);
             }
         }
-        return new UserSections.Section(global.word(), lines);
+        return new HandWrittenConfigSections.Section(global.word(), lines);
     }
 
     private static boolean isSocket(String line, String address) {

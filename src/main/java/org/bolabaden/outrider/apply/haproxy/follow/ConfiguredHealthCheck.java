@@ -9,15 +9,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
-import org.bolabaden.outrider.apply.haproxy.cfg.CopyableChecks;
+import org.bolabaden.outrider.apply.haproxy.cfg.SupportedHealthChecks;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
-import org.bolabaden.outrider.apply.haproxy.cfg.ServerOptions;
+import org.bolabaden.outrider.apply.haproxy.cfg.ServerCheckOptions;
 import org.bolabaden.outrider.apply.haproxy.cfg.UnhandledLines;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.config.registry.WireProtocol;
+import org.bolabaden.outrider.config.registry.BackendProtocol;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
-import org.bolabaden.outrider.health.standby.RoleChecks;
+import org.bolabaden.outrider.health.standby.RoleCheckRecognizer;
 
 /** What haproxy.cfg says of one backend's health check and servers. It has no effects, and is not thread-safe. */
 final class ConfiguredHealthCheck {
@@ -28,8 +28,8 @@ final class ConfiguredHealthCheck {
     private static final Pattern RARE_ESCAPE = Pattern.compile("\\\\[^\\s#rn\"']");
     private static final String DEFAULT_INTERVAL = "2s";
 
-    private final Map<String, ServerOptions> servers = new HashMap<>();
-    private final Map<String, ServerOptions> templates = new HashMap<>();
+    private final Map<String, ServerCheckOptions> servers = new HashMap<>();
+    private final Map<String, ServerCheckOptions> templates = new HashMap<>();
     private final Optional<HealthCheckCopier> copy;
     private final Optional<String> timeout;
     private final boolean namesRole;
@@ -47,8 +47,8 @@ final class ConfiguredHealthCheck {
                 .isPresent();
         namesRole = lines.take(ASKS).stream()
                 // A Host header may have any word.
-                .anyMatch(line -> RoleChecks.namesRole(line.text().replaceFirst("(?is)\\shost[: ].*", "")));
-        ServerOptions defaults = ServerOptions.NONE;
+                .anyMatch(line -> RoleCheckRecognizer.namesRole(line.text().replaceFirst("(?is)\\shost[: ].*", "")));
+        ServerCheckOptions defaults = ServerCheckOptions.NONE;
         for (ProxySection.Line line : lines.rest()) {
             switch (line.word(0)) {
                 case "default-server" -> defaults = defaults.and(wordsFrom(1, line));
@@ -68,7 +68,7 @@ final class ConfiguredHealthCheck {
         Map<String, List<HaproxyFrontends.Bind>> binds = HaproxyFrontends.parse(text);
         // A file without defaults may be one of several that HAProxy has loaded.
         List<ProxySection> sections = ProxySection.of(RARE_ESCAPE.matcher(text).replaceAll("\\$"), false);
-        Map<String, ProxySection> certain = changed ? Map.of() : CopyableChecks.of(sections);
+        Map<String, ProxySection> certain = changed ? Map.of() : SupportedHealthChecks.of(sections);
         return sections.stream()
                 .filter(ProxySection::isBackend)
                 .collect(Collectors.toMap(
@@ -84,7 +84,7 @@ final class ConfiguredHealthCheck {
         return line.words().stream().skip(first).toList();
     }
 
-    private Optional<ServerOptions> options(ServerState server) {
+    private Optional<ServerCheckOptions> options(ServerState server) {
         String name = server.ref().server();
         return Optional.ofNullable(servers.get(name))
                 .or(() -> templates.keySet().stream()
@@ -107,13 +107,13 @@ final class ConfiguredHealthCheck {
     boolean showsTlsPort(ServerState server) {
         return server.checkedWhereItServes()
                 && (checksTls
-                        || options(server).filter(ServerOptions::checksWithTls).isPresent());
+                        || options(server).filter(ServerCheckOptions::checksWithTls).isPresent());
     }
 
     /** Returns how HAProxy speaks to the server. Whether its certificate is valid is left to HAProxy's check. */
-    WireProtocol wire(ServerState server, Optional<String> host) {
-        ServerOptions options = options(server).orElse(ServerOptions.NONE);
-        return new WireProtocol(
+    BackendProtocol wire(ServerState server, Optional<String> host) {
+        ServerCheckOptions options = options(server).orElse(ServerCheckOptions.NONE);
+        return new BackendProtocol(
                 server.tls(), false, options.value("proto").equals(Optional.of("h2")), options.proxyProtocol(), host);
     }
 
@@ -128,7 +128,7 @@ final class ConfiguredHealthCheck {
     }
 
     /** A healthy server is asked no more often than the file says, and has as long to answer. */
-    private Optional<Check.Schedule> schedule(ServerOptions options, Check.Schedule usual) {
+    private Optional<Check.Schedule> schedule(ServerCheckOptions options, Check.Schedule usual) {
         String inter = options.value("inter").orElse(DEFAULT_INTERVAL);
         return duration(inter)
                 .flatMap(interval -> duration(timeout.orElse(inter))

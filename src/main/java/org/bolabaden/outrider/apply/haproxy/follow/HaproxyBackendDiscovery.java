@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.config.registry.Configuration;
@@ -18,11 +18,11 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.CauseSource;
+import org.bolabaden.outrider.support.cause.FaultCauseProvider;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /** Adds the backends of a followed HAProxy to the user's configuration. While HAProxy is silent, its last services stay. Thread-safe. */
-public final class HaproxyBackendDiscovery implements CauseSource {
+public final class HaproxyBackendDiscovery implements FaultCauseProvider {
     private final Supplier<Configuration> written;
     private final boolean follows;
     private final Optional<Path> config;
@@ -30,7 +30,7 @@ public final class HaproxyBackendDiscovery implements CauseSource {
     private Optional<ActualState> actual = Optional.empty();
     private Map<String, ConfiguredHealthCheck> checks = Map.of();
     private List<Object> madeOf = List.of();
-    private volatile FollowedServices services;
+    private volatile FollowedHaproxyServices services;
     private volatile boolean fileChanged;
 
     /** Asks a followed HAProxy once, so that the first configuration has its services. */
@@ -39,7 +39,7 @@ public final class HaproxyBackendDiscovery implements CauseSource {
         this.written = written;
         this.follows = settings.followed();
         this.config = settings.config();
-        this.services = FollowedServices.none(written.get().registry());
+        this.services = FollowedHaproxyServices.none(written.get().registry());
         settings.socket()
                 .filter(_ -> follows)
                 .flatMap(HaproxyBackendDiscovery::ask)
@@ -65,7 +65,7 @@ public final class HaproxyBackendDiscovery implements CauseSource {
         List<Object> inputs = List.of(user, now.servers(), now.serverStats().keySet(), checks);
         if (!inputs.equals(madeOf)) {
             madeOf = inputs;
-            services = FollowedServices.of(
+            services = FollowedHaproxyServices.of(
                     user.registry(), user.settings().healthChecks().schedule(), now, checks);
             services.registry()
                     .services()
@@ -84,7 +84,7 @@ public final class HaproxyBackendDiscovery implements CauseSource {
         Registry before = services.registry();
 
         if (actual.map(ActualState::worker).filter(now.worker()::continues).isEmpty()) {
-            ConfigurationFiles.Found found = new ConfigurationFiles(config, List.of()).read(now.worker());
+            HaproxyConfigLocator.Found found = new HaproxyConfigLocator(config, List.of()).read(now.worker());
             fileChanged = found.changed();
             checks = ConfiguredHealthCheck.byBackend(found.text(), found.changed());
             madeOf = List.of();

@@ -6,18 +6,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.haproxy.cfg.CheckDraft;
-import org.bolabaden.outrider.apply.haproxy.cfg.CopyableChecks;
+import org.bolabaden.outrider.apply.haproxy.cfg.ConvertedHealthCheckBuilder;
+import org.bolabaden.outrider.apply.haproxy.cfg.SupportedHealthChecks;
 import org.bolabaden.outrider.apply.haproxy.cfg.HealthCheckConverter;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
-import org.bolabaden.outrider.apply.haproxy.cfg.ServerOptions;
+import org.bolabaden.outrider.apply.haproxy.cfg.ServerCheckOptions;
 import org.bolabaden.outrider.apply.haproxy.cfg.UnhandledLines;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.HealthCheckParser;
 import org.bolabaden.outrider.support.names.HostName;
 
-/** Copies one of the {@link CopyableChecks} for each server that Outrider can reach as HAProxy's check does. Not thread-safe. */
+/** Copies one of the {@link SupportedHealthChecks} for each server that Outrider can reach as HAProxy's check does. Not thread-safe. */
 final class HealthCheckCopier {
     private final Draft draft = new Draft();
     private final Map<List<Object>, Optional<Check>> made = new HashMap<>();
@@ -35,7 +35,7 @@ final class HealthCheckCopier {
     }
 
     /** Returns the copy for a server; empty if HAProxy's check only connects, or if the copy could differ. */
-    Optional<Check> of(ServerState server, ServerOptions options, Check.Schedule schedule) {
+    Optional<Check> of(ServerState server, ServerCheckOptions options, Check.Schedule schedule) {
         if (!draft.whole || draft.check.path("type").asText().equals("tcp") || !connectsAlike(server, options)) {
             return Optional.empty();
         }
@@ -45,7 +45,7 @@ final class HealthCheckCopier {
                 _ -> HealthCheckParser.parse(keys, schedule).map(this::literal));
     }
 
-    private boolean connectsAlike(ServerState server, ServerOptions options) {
+    private boolean connectsAlike(ServerState server, ServerCheckOptions options) {
         // Outrider sends a PROXY header only to the address and port of the clients' connections.
         boolean proxy = options.proxyProtocol() > 0
                 && server.checkedWhereItServes()
@@ -65,7 +65,7 @@ final class HealthCheckCopier {
                 .filter(address -> !HostName.literal(address).equals(server.address()));
     }
 
-    private ObjectNode keys(ServerState server, ServerOptions options) {
+    private ObjectNode keys(ServerState server, ServerCheckOptions options) {
         ObjectNode keys = draft.check.deepCopy().put("tls", options.checksWithTls());
         if (!server.checkedWhereItServes()) {
             keys.put("port", server.checkPort());
@@ -84,7 +84,7 @@ final class HealthCheckCopier {
                 : check;
     }
 
-    private static final class Draft implements CheckDraft {
+    private static final class Draft implements ConvertedHealthCheckBuilder {
         private final ObjectNode service = JsonNodeFactory.instance.objectNode();
         private final ObjectNode check = service.putObject("check");
         private boolean whole = true;

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
-import org.bolabaden.outrider.apply.render.Reload;
+import org.bolabaden.outrider.apply.render.ReloadStrategy;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.process.ProcessRunner;
@@ -26,7 +26,7 @@ import org.bolabaden.outrider.support.process.ProcessRunner;
  *
  * <p>One reload runs at a time; other callers wait for it.
  */
-public final class HaproxyReload implements Reload {
+public final class HaproxyReload implements ReloadStrategy {
     /** The time limit of a reload. HAProxy alone spends 2 s on retrying an address that it cannot bind. */
     public static final Duration DEFAULT_LIMIT = Duration.ofSeconds(15);
 

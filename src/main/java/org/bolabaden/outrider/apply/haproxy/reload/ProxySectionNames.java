@@ -8,8 +8,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.apply.haproxy.files.UserSections;
-import org.bolabaden.outrider.apply.haproxy.socket.TableRow;
+import org.bolabaden.outrider.apply.haproxy.files.HandWrittenConfigSections;
+import org.bolabaden.outrider.apply.haproxy.socket.ResponseTableCursor;
 import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
 
 /**
@@ -31,7 +31,7 @@ public final class ProxySectionNames {
      */
     public static SortedSet<String> defined(String configuration) {
         SortedSet<String> names = new TreeSet<>(ORDER);
-        for (UserSections.Section section : UserSections.split(unconditional(configuration))) {
+        for (HandWrittenConfigSections.Section section : HandWrittenConfigSections.split(unconditional(configuration))) {
             boolean disabled = section.lines().stream()
                     .anyMatch(line -> DISABLED.matcher(line).matches());
             if (disabled && section.word().equals("defaults")) {
@@ -62,7 +62,7 @@ public final class ProxySectionNames {
             } else if (line.startsWith(".endif")) {
                 conditions--;
             } else if (conditions == 0
-                    && (line.startsWith("disabled") || UserSections.begins(UserSections.firstWord(line)))) {
+                    && (line.startsWith("disabled") || HandWrittenConfigSections.begins(HandWrittenConfigSections.firstWord(line)))) {
                 lines.add(line);
             }
         }
@@ -72,7 +72,7 @@ public final class ProxySectionNames {
     /** Returns the proxies that a worker runs, from its answer to {@code show stat -1 3 -1}. */
     public static SortedSet<String> running(List<String> answer) throws UnreadableReplyException {
         SortedSet<String> names = new TreeSet<>(ORDER);
-        TableRow row = TableRow.before(answer, ',', "pxname", "type");
+        ResponseTableCursor row = ResponseTableCursor.before(answer, ',', "pxname", "type");
         while (row.next()) {
             switch (row.text("type")) {
                 case "0" -> names.add("frontend " + row.text("pxname"));

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
-import org.bolabaden.outrider.apply.haproxy.socket.MasterProcesses;
+import org.bolabaden.outrider.apply.haproxy.socket.HaproxyProcessList;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
@@ -29,7 +29,7 @@ final class ReloadVerifier {
     private final Ticker ticks;
     private final long began;
     private final Optional<WorkerInfo> workerBefore;
-    private final Optional<MasterProcesses> processesBefore;
+    private final Optional<HaproxyProcessList> processesBefore;
 
     /**
      * Records HAProxy's processes before the reload. A socket is empty if it is not configured.
@@ -48,9 +48,9 @@ final class ReloadVerifier {
     }
 
     /** Asks the master for its processes, with retries: just after a start or reload only the worker listens. */
-    private Optional<MasterProcesses> masterOf(boolean workerAnswers) {
+    private Optional<HaproxyProcessList> masterOf(boolean workerAnswers) {
         long end = ticks.nanos() + MASTER_NANOS;
-        Optional<MasterProcesses> found = processes();
+        Optional<HaproxyProcessList> found = processes();
         while (found.isEmpty() && master.isPresent() && workerAnswers && ticks.nanos() - end < 0 && !ended()) {
             ticks.rest(POLL_NANOS);
             found = processes();
@@ -123,7 +123,7 @@ final class ReloadVerifier {
 
     private OptionalLong find() throws ReloadFailedException {
         if (processesBefore.isPresent()) {
-            Optional<MasterProcesses> now = processes();
+            Optional<HaproxyProcessList> now = processes();
             return now.isEmpty() ? OptionalLong.empty() : find(processesBefore.get(), now.get());
         }
         return worker().filter(this::isNew)
@@ -132,7 +132,7 @@ final class ReloadVerifier {
                 .orElse(OptionalLong.empty());
     }
 
-    private static OptionalLong find(MasterProcesses before, MasterProcesses now) throws ReloadFailedException {
+    private static OptionalLong find(HaproxyProcessList before, HaproxyProcessList now) throws ReloadFailedException {
         if (now.failed() > before.failed()) {
             throw new ReloadFailedException(
                     "HAProxy refused the file and keeps its previous configuration; its log" + " says why");
@@ -179,7 +179,7 @@ final class ReloadVerifier {
                 runtime, socket -> WorkerInfo.parse(socket.ask("show info").getFirst()));
     }
 
-    private Optional<MasterProcesses> processes() {
+    private Optional<HaproxyProcessList> processes() {
         return answer(master, MasterSocket::processes);
     }
 

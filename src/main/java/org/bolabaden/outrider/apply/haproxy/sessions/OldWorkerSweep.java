@@ -11,23 +11,23 @@ import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
-/** Holds HAProxy's old workers to the {@link OldWorkerLimits}: after each reload, and every half minute while there are any. */
+/** Holds HAProxy's old workers to the {@link OldWorkerSessionLimits}: after each reload, and every half minute while there are any. */
 public final class OldWorkerSweep {
     // By then the master listens again, and the short requests of the newest old worker are answered.
     private static final long AFTER_RELOAD = Duration.ofSeconds(2).toNanos();
     private static final long PERIOD = Duration.ofSeconds(30).toNanos();
 
     private final RuntimeSocket socket;
-    private final OldWorkers workers;
+    private final OldWorkerClient workers;
     private final EventSink events;
-    private OldWorkerLimits limits = new OldWorkerLimits();
+    private OldWorkerSessionLimits limits = new OldWorkerSessionLimits();
     // True at first, since reloads before Outrider's start may have left workers.
     private final AtomicBoolean reloaded = new AtomicBoolean(true);
     private OptionalLong dueAt = OptionalLong.empty();
 
     public OldWorkerSweep(RuntimeSocket socket, MasterSocket master, EventSink events) {
         this.socket = socket;
-        this.workers = new OldWorkers(master);
+        this.workers = new OldWorkerClient(master);
         this.events = events;
     }
 
@@ -56,11 +56,11 @@ public final class OldWorkerSweep {
         try {
             List<Long> old = workers.master().processes().oldWorkers();
             if (old.isEmpty()) {
-                limits = new OldWorkerLimits();
+                limits = new OldWorkerSessionLimits();
                 return false;
             }
             ActualState current = ActualState.read(socket);
-            for (OldWorkerLimits.Cut cut :
+            for (OldWorkerSessionLimits.Cut cut :
                     limits.cuts(workers.sessions(old, current.worker().pid()), current.servers(), now)) {
                 workers.shut(cut.worker(), cut.sessions());
                 events.emit(event(cut));
@@ -71,7 +71,7 @@ public final class OldWorkerSweep {
         return true;
     }
 
-    private static Event event(OldWorkerLimits.Cut cut) {
+    private static Event event(OldWorkerSessionLimits.Cut cut) {
         return Event.info("old_sessions_cut")
                 .reason("sessions cut in HAProxy's old worker " + cut.worker() + ": "
                         + cut.sessions().size() + ", because " + cut.why());

@@ -44,8 +44,8 @@ public final class MasterSocket {
      *
      * @throws IOException if the master does not answer in time
      */
-    public MasterProcesses processes() throws IOException {
-        return MasterProcesses.parse(prompt.say("show proc"));
+    public HaproxyProcessList processes() throws IOException {
+        return HaproxyProcessList.parse(prompt.say("show proc"));
     }
 
     /**

@@ -35,7 +35,7 @@ public record ProxyStats(
         String algorithm,
         boolean backup,
         String tracked,
-        Optional<CheckFailure> failure,
+        Optional<Layer7CheckFailure> failure,
         long fall,
         long failures,
         long weight,
@@ -63,7 +63,7 @@ public record ProxyStats(
     public static List<ProxyStats> parse(List<String> answer) throws UnreadableReplyException {
         List<ProxyStats> rows = new ArrayList<>();
         Map<String, String> printable = new HashMap<>();
-        TableRow row = TableRow.before(answer, ',', "pxname", "svname", "bck", "stot", "type", "status", "weight");
+        ResponseTableCursor row = ResponseTableCursor.before(answer, ',', "pxname", "svname", "bck", "stot", "type", "status", "weight");
         // Most servers of a large registry have no traffic, and share one object for that.
         Map<TrafficTotals, TrafficTotals> totals = new HashMap<>();
         while (row.next()) {
@@ -79,7 +79,7 @@ public record ProxyStats(
                         algorithm(row),
                         type == SERVER_ROW && row.number("bck") == 1,
                         row.text("tracked"),
-                        CheckFailure.of(row),
+                        Layer7CheckFailure.of(row),
                         row.number("check_fall"),
                         failures(row),
                         row.number("weight"),
@@ -90,13 +90,13 @@ public record ProxyStats(
     }
 
     /** A server's health counts down from {@code rise + fall - 1}, and below {@code rise} the server is down. */
-    private static long failures(TableRow row) {
+    private static long failures(ResponseTableCursor row) {
         long left = row.number("check_health") - row.number("check_rise");
         return left < 0 ? 0 : Math.max(0, row.number("check_fall") - 1 - left);
     }
 
     /** HAProxy has no word for {@code random}, its default from 3.3. It has none for {@code sticky} either, which ignores weights. */
-    private static String algorithm(TableRow row) {
+    private static String algorithm(ResponseTableCursor row) {
         String word = row.text("algo");
         return word.equals("unknown") ? "random" : word;
     }
@@ -107,7 +107,7 @@ public record ProxyStats(
      *
      * @param printable the descriptions of earlier rows, since most servers have the same
      */
-    private static String said(TableRow row, Map<String, String> printable) {
+    private static String said(ResponseTableCursor row, Map<String, String> printable) {
         boolean agent = row.text("status").contains("(agent)");
         String status = row.text(agent ? "agent_status" : "check_status");
         if (status.isEmpty()) {

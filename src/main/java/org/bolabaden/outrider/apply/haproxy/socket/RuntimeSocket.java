@@ -198,7 +198,7 @@ public final class RuntimeSocket {
     }
 
     /** Returns the socket's file; empty for a TCP socket. */
-    public Optional<SocketPath> file() {
+    public Optional<SocketFileDiagnostics> file() {
         return exchange.file();
     }
 
@@ -218,13 +218,13 @@ public final class RuntimeSocket {
         String say(String line) throws IOException;
 
         /** Returns the socket's file, if it has one. */
-        default Optional<SocketPath> file() {
+        default Optional<SocketFileDiagnostics> file() {
             return Optional.empty();
         }
 
-        /** Sends the line, and returns the answer as {@link ReceivedLines#lines} does. */
+        /** Sends the line, and returns the answer as {@link ResponseLineBuffer#lines} does. */
         default List<String> lines(String line) throws IOException {
-            return ReceivedLines.split(say(line));
+            return ResponseLineBuffer.split(say(line));
         }
 
         /**
@@ -293,7 +293,7 @@ public final class RuntimeSocket {
                     return converse(channel.register(selector, first), out);
                 } catch (SocketException refused) {
                     throw file().flatMap(file -> file.explain(refused))
-                            .<IOException>map(fault -> new SocketFault.Found(name, fault, refused))
+                            .<IOException>map(fault -> new SocketMisconfiguration.Found(name, fault, refused))
                             .orElseGet(() -> new IOException(name + ": " + refused.getMessage(), refused));
                 } catch (UnresolvedAddressException unknown) {
                     throw new IOException("the host of " + name + " does not resolve", unknown);
@@ -301,9 +301,9 @@ public final class RuntimeSocket {
             }
 
             @Override
-            public Optional<SocketPath> file() {
+            public Optional<SocketFileDiagnostics> file() {
                 return target instanceof UnixDomainSocketAddress unix
-                        ? Optional.of(new SocketPath(kind, unix.getPath()))
+                        ? Optional.of(new SocketFileDiagnostics(kind, unix.getPath()))
                         : Optional.empty();
             }
 
@@ -322,7 +322,7 @@ public final class RuntimeSocket {
 
             private List<String> converse(SelectionKey key, ByteBuffer out) throws IOException {
                 SocketChannel channel = (SocketChannel) key.channel();
-                ReceivedLines answer = new ReceivedLines();
+                ResponseLineBuffer answer = new ResponseLineBuffer();
                 long waited = 0;
                 long lookedAt = System.nanoTime();
                 while (answer.size() <= LARGEST_ANSWER) {

@@ -183,7 +183,7 @@ public record ServerState(
         List<ServerState> servers = new ArrayList<>();
         // Thousands of servers have the same few addresses.
         Map<String, Optional<InetAddress>> addresses = new HashMap<>();
-        TableRow row = TableRow.before(
+        ResponseTableCursor row = ResponseTableCursor.before(
                 answer.subList(1, answer.size()),
                 ' ',
                 "be_name",
@@ -200,7 +200,7 @@ public record ServerState(
         return servers;
     }
 
-    private static ServerState of(TableRow row, Optional<InetAddress> address) {
+    private static ServerState of(ResponseTableCursor row, Optional<InetAddress> address) {
         return new ServerState(
                 new ServerRef(row.text("be_name"), row.text("srv_name")),
                 address,
@@ -217,7 +217,7 @@ public record ServerState(
                 row.text("srv_use_ssl").equals("1"));
     }
 
-    private static Optional<String> text(TableRow row, String column) {
+    private static Optional<String> text(ResponseTableCursor row, String column) {
         return Optional.of(row.text(column)).filter(text -> !text.isEmpty() && !text.equals("-"));
     }
 }

@@ -39,7 +39,7 @@ public record TrafficTotals(
         return rows.stream().map(ProxyStats::traffic).reduce(TrafficTotals::plus);
     }
 
-    static TrafficTotals of(TableRow row) {
+    static TrafficTotals of(ResponseTableCursor row) {
         boolean http = row.text("mode").equals("http");
         return new TrafficTotals(
                 http,

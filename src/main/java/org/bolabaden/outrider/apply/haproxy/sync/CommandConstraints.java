@@ -15,13 +15,13 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
  * @param touched our changes to a user's own servers, which we may undo
  * @param drained the servers that are no longer listed and whose sessions need not be waited for any longer
  * @param cannotHold the servers that do not stay down when they are marked down
- * @param unconfirmed the hand-written servers that need not wait for their rise ({@link UnconfirmedRemovals})
+ * @param unconfirmed the hand-written servers that need not wait for their rise ({@link ServersEjectedByOutrider})
  */
 record CommandConstraints(
         Set<String> fixedWeights,
         Predicate<ServerRef> mayForceUp,
         Predicate<ServerState> onlyConnects,
-        OwnServerChanges touched,
+        OutriderOverrideTracker touched,
         Predicate<ServerRef> drained,
         Predicate<ServerRef> cannotHold,
         Set<ServerRef> unconfirmed) {

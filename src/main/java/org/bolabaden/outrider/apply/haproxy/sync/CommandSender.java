@@ -12,7 +12,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.Command.AddServer;
 import org.bolabaden.outrider.apply.haproxy.socket.Command.CountSessions;
 import org.bolabaden.outrider.apply.haproxy.socket.Command.SetWeight;
-import org.bolabaden.outrider.apply.haproxy.socket.CurrentWorker;
+import org.bolabaden.outrider.apply.haproxy.socket.CurrentWorkerSessions;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeReply;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -26,7 +26,7 @@ final class CommandSender {
     private final RuntimeSocket socket;
     private final ApplierListener listener;
     private final RejectedCommands rejected;
-    private final ServerAdditions additions;
+    private final AddServerCommandBuilder additions;
     private final ForcedDownServers holds;
     private final Consumer<Command> carriedOut;
     private final Map<ServerRef, Integer> counted = new HashMap<>();
@@ -40,7 +40,7 @@ final class CommandSender {
             RuntimeSocket socket,
             ApplierListener listener,
             RejectedCommands rejected,
-            ServerAdditions additions,
+            AddServerCommandBuilder additions,
             ForcedDownServers holds,
             Consumer<Command> carriedOut) {
         this.socket = socket;
@@ -126,7 +126,7 @@ final class CommandSender {
         } else if (command instanceof Command.EnableHealth || command instanceof Command.DeleteServer) {
             paused.remove(command.server());
         } else if (command instanceof CountSessions) {
-            Map<ServerRef, Integer> sessions = CurrentWorker.count(text);
+            Map<ServerRef, Integer> sessions = CurrentWorkerSessions.count(text);
             counted.putAll(sessions.isEmpty() ? lastCounted(command.server().backend(), last) : sessions);
         }
     }

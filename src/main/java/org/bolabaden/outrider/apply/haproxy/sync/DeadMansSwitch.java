@@ -13,7 +13,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.PersistentConnection;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.apply.haproxy.socket.SocketPath;
+import org.bolabaden.outrider.apply.haproxy.socket.SocketFileDiagnostics;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +69,7 @@ final class DeadMansSwitch implements AutoCloseable {
             withdraw(last);
         }
         if (armed == null && !fitting.isEmpty() && now - retryAt >= 0 && canWait(actual)) {
-            Optional<SocketPath> file = socket.file();
+            Optional<SocketFileDiagnostics> file = socket.file();
             if (file.isPresent() && (last != null || hasRoom(file.get().path(), now))) {
                 arm(file.get().path(), fitting, now);
             }

@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class DriftDetector {
     private final RejectedCommands rejected;
-    private final RemovedServers removed;
+    private final RemovedServerDrainTracker removed;
     private final ForcedDownServers holds;
     private @Nullable Plan proven;
     private DesiredState asProven = new DesiredState(List.of());
 
-    DriftDetector(RejectedCommands rejected, RemovedServers removed, ForcedDownServers holds) {
+    DriftDetector(RejectedCommands rejected, RemovedServerDrainTracker removed, ForcedDownServers holds) {
         this.rejected = rejected;
         this.removed = removed;
         this.holds = holds;

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
-import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckInference;
+import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
@@ -51,8 +51,8 @@ final class ForcedDownServers {
     void follow(
             DesiredState desired,
             ActualState actual,
-            OwnServerChanges changes,
-            HaproxyCheckInference checks,
+            OutriderOverrideTracker changes,
+            HealthCheckTypeDetector checks,
             long now) {
         if (renewal.isEmpty()) {
             renewedAt = now;
@@ -75,16 +75,16 @@ final class ForcedDownServers {
     }
 
     private static boolean failsHaproxysCheck(
-            DesiredState.Server server, ServerState now, ActualState actual, HaproxyCheckInference checks) {
+            DesiredState.Server server, ServerState now, ActualState actual, HealthCheckTypeDetector checks) {
         ProxyStats row = actual.serverStats().get(now.ref());
         return row != null
-                && HaproxyCheckInference.failed(row)
-                && UserServerCommands.returnsByHaproxy(server, now, checks::onlyConnect);
+                && HealthCheckTypeDetector.failed(row)
+                && HandWrittenServerCommands.returnsByHaproxy(server, now, checks::onlyConnect);
     }
 
-    private void follow(DesiredState.Server server, ServerState now, boolean exclusive, OwnServerChanges changes) {
+    private void follow(DesiredState.Server server, ServerState now, boolean exclusive, OutriderOverrideTracker changes) {
         ServerRef ref = server.ref();
-        OwnServerChange change = changes.of(ref);
+        OutriderServerOverride change = changes.of(ref);
         boolean out = server.admin() == Admin.MAINT;
         if (server.ready()
                 && change.down()
@@ -167,7 +167,7 @@ final class ForcedDownServers {
      * out, because a failover must not wait.
      */
     static List<Command> handBackOf(
-            List<Command> todo, DesiredState desired, ActualState actual, OwnServerChanges changes) {
+            List<Command> todo, DesiredState desired, ActualState actual, OutriderOverrideTracker changes) {
         Set<ServerRef> users = desired.pools().stream()
                 .filter(pool -> pool.handWritten() && !pool.exclusive())
                 .flatMap(pool -> pool.servers().stream())

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.ActivePassiveBackends;
-import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
-import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckInference;
+import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
 import org.bolabaden.outrider.apply.haproxy.desired.PlanTranslator;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
@@ -45,22 +45,22 @@ final class HaproxyReconciler {
     private final Ticker ticks;
     private final ApplierListener listener;
     private final RejectedCommands rejected;
-    private final CheckConflicts conflicts;
+    private final HealthCheckDisagreements conflicts;
     private final HaproxyWarnings warnings;
-    private final ServerAdditions additions;
-    private final RemovedServers removed;
+    private final AddServerCommandBuilder additions;
+    private final RemovedServerDrainTracker removed;
     private final SinglePrimaryListener primaryListener;
     private final PrimarySwitchDetector switches = new PrimarySwitchDetector();
-    private final HaproxyCheckInference checks = new HaproxyCheckInference();
-    private final OwnServerChanges changed;
+    private final HealthCheckTypeDetector checks = new HealthCheckTypeDetector();
+    private final OutriderOverrideTracker changed;
     private final ForcedDownServers holds = new ForcedDownServers();
-    private final UnconfirmedRemovals removals = new UnconfirmedRemovals();
+    private final ServersEjectedByOutrider removals = new ServersEjectedByOutrider();
     private final ManuallyEnabledServers operatorReturns = new ManuallyEnabledServers();
-    private final RestoredChanges returning;
+    private final UntrackedOverrideDetector returning;
     private final CommandSender sender;
     private final DriftDetector drift;
-    private final ConfigurationFiles configuration;
-    private final PreviousRunChanges earlier;
+    private final HaproxyConfigLocator configuration;
+    private final PreviousRunOverrides earlier;
     private final DeadMansSwitch atOurEnd;
     private final ListeningPorts ports;
     private final PlanTranslator translator = new PlanTranslator(checks);
@@ -73,14 +73,14 @@ final class HaproxyReconciler {
 
     HaproxyReconciler(
             RuntimeSocket socket,
-            ConfigurationFiles configuration,
-            PreviousRunChanges earlier,
+            HaproxyConfigLocator configuration,
+            PreviousRunOverrides earlier,
             EventSink events,
             ApplierListener listener,
             SinglePrimaryListener primaryListener,
             Ticker ticks) {
-        this.changed = new OwnServerChanges(configuration.isRendered());
-        this.returning = new RestoredChanges(changed);
+        this.changed = new OutriderOverrideTracker(configuration.isRendered());
+        this.returning = new UntrackedOverrideDetector(changed);
         this.socket = socket;
         this.ticks = ticks;
         this.configuration = configuration;
@@ -89,10 +89,10 @@ final class HaproxyReconciler {
         this.ports = new ListeningPorts(socket);
         this.listener = listener;
         this.rejected = new RejectedCommands(events);
-        this.conflicts = new CheckConflicts(events);
+        this.conflicts = new HealthCheckDisagreements(events);
         this.warnings = new HaproxyWarnings(events);
-        this.additions = new ServerAdditions(configuration, events);
-        this.removed = new RemovedServers(events);
+        this.additions = new AddServerCommandBuilder(configuration, events);
+        this.removed = new RemovedServerDrainTracker(events);
         this.primaryListener = primaryListener;
         this.sender = new CommandSender(socket, listener, rejected, additions, holds, this::carriedOut);
         this.drift = new DriftDetector(rejected, removed, holds);
@@ -101,7 +101,7 @@ final class HaproxyReconciler {
     /** Lets go of HAProxy, and waits until our changes are on the disk. */
     void close() {
         atOurEnd.close();
-        earlier.file().ifPresent(OwnChangesFile::close);
+        earlier.file().ifPresent(ServerOverridesFile::close);
     }
 
     /** Returns the result of the last sync. Any thread may call it. */
@@ -328,9 +328,9 @@ final class HaproxyReconciler {
                 removals.ended(desired, state, written, checks, now));
         List<Command> difference = ServerDiff.difference(desired, state, limits);
         List<Command> todo = new ArrayList<>(additions.completed(difference, plan, binding(), state, delivered));
-        LeftoverChanges.find(changed.handWritten(), plan, desired, binding())
+        OrphanedOverrideCleanup.find(changed.handWritten(), plan, desired, binding())
                 .forEach((ref, change) ->
-                        state.server(ref).ifPresent(server -> todo.addAll(LeftoverChanges.undo(change, server))));
+                        state.server(ref).ifPresent(server -> todo.addAll(OrphanedOverrideCleanup.undo(change, server))));
         todo.removeIf(holds::isFutile);
         Set<ServerRef> returned = operatorReturns.recent(desired, state, changed, now);
         todo.removeIf(command -> command instanceof Command.HealthDown && returned.contains(command.server()));

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.desired.DerivedBackends;
+import org.bolabaden.outrider.apply.haproxy.desired.AuxiliaryBackendNames;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
@@ -27,7 +27,7 @@ public record HaproxyStats(ActualState state, ServerMapping binding, long readAt
         String own = binding.backends().get(service);
         return own == null
                 ? Optional.empty()
-                : TrafficTotals.sum(rows(DerivedBackends.forClients(own)
+                : TrafficTotals.sum(rows(AuxiliaryBackendNames.forClients(own)
                         .map(name -> state.backendStats().get(name))));
     }
 
@@ -43,7 +43,7 @@ public record HaproxyStats(ActualState state, ServerMapping binding, long readAt
         }
         String own = binding.backends().get(backend.id().service());
         if (own != null && backend.local()) {
-            servers.add(new ServerRef(DerivedBackends.local(own), backend.id().serverName()));
+            servers.add(new ServerRef(AuxiliaryBackendNames.local(own), backend.id().serverName()));
         }
         return TrafficTotals.sum(
                 rows(servers.stream().map(server -> state.serverStats().get(server))));

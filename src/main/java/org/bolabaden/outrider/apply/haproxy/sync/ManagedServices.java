@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -32,7 +32,7 @@ public record ManagedServices(Map<String, String> backends, List<Service> unstee
      *
      * @param unrendered the sections whose services reach no proxy by a template
      */
-    public static ManagedServices of(ReconciliationSnapshot compared, Set<Section> unrendered) {
+    public static ManagedServices of(ReconciliationSnapshot compared, Set<ServicesYamlSection> unrendered) {
         Set<ServiceName> handWritten = compared.handWritten()
                 .map(pool -> pool.servers().getFirst().backend().service())
                 .collect(Collectors.toSet());
@@ -58,12 +58,12 @@ public record ManagedServices(Map<String, String> backends, List<Service> unstee
     }
 
     /** Returns the sections whose services none of these templates can give to a proxy. */
-    public static Set<Section> unrendered(List<NodeSettings.Template> templates) {
+    public static Set<ServicesYamlSection> unrendered(List<NodeSettings.Template> templates) {
         if (templates.isEmpty()) {
-            return Set.of(Section.HTTP, Section.TCP);
+            return Set.of(ServicesYamlSection.HTTP, ServicesYamlSection.TCP);
         }
         return templates.stream().allMatch(one -> one.input().equals("builtin:traefik-http"))
-                ? Set.of(Section.TCP)
+                ? Set.of(ServicesYamlSection.TCP)
                 : Set.of();
     }
 

@@ -25,7 +25,7 @@ final class ManuallyEnabledServers {
     private record Seen(boolean keptOut, long at) {}
 
     /** Follows the operator's states, and returns the servers that must not be marked down yet. */
-    Set<ServerRef> recent(DesiredState desired, ActualState actual, OwnServerChanges ours, long now) {
+    Set<ServerRef> recent(DesiredState desired, ActualState actual, OutriderOverrideTracker ours, long now) {
         Map<ServerRef, Seen> next = new HashMap<>();
         desired.pools().stream()
                 .filter(pool -> pool.handWritten() && !pool.exclusive())

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.apply.haproxy.socket.SocketAccess;
-import org.bolabaden.outrider.apply.haproxy.socket.SocketFault;
+import org.bolabaden.outrider.apply.haproxy.socket.SocketAccessTracker;
+import org.bolabaden.outrider.apply.haproxy.socket.SocketMisconfiguration;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.config.registry.Stage;
@@ -40,7 +40,7 @@ public final class RuntimeApplier implements Stage {
     private final FirstMeeting meeting;
     private final SinglePrimaryListener primaryListener;
     private final HaproxyReconciler stateSync;
-    private final SocketAccess access;
+    private final SocketAccessTracker access;
     private final TrackedFault unreachable;
     private final PeriodicWorker worker;
     private final LatestHaproxyState reading = new LatestHaproxyState();
@@ -59,7 +59,7 @@ public final class RuntimeApplier implements Stage {
 
     // Only the applier's thread uses the fields from here on.
     private final HaproxyPollSchedule schedule;
-    private final StartupGate startWait;
+    private final StartupTrafficGate startWait;
     private @Nullable PendingPlan current;
     private boolean met;
     private long outdated;
@@ -88,8 +88,8 @@ public final class RuntimeApplier implements Stage {
      */
     public RuntimeApplier(
             RuntimeSocket socket,
-            ConfigurationFiles configuration,
-            PreviousRunChanges earlier,
+            HaproxyConfigLocator configuration,
+            PreviousRunOverrides earlier,
             EventSink events,
             ApplierListener listener,
             FirstMeeting meeting,
@@ -97,14 +97,14 @@ public final class RuntimeApplier implements Stage {
             Ticker ticks) {
         this.ticks = ticks;
         this.schedule = new HaproxyPollSchedule(ticks);
-        this.startWait = new StartupGate(socket);
+        this.startWait = new StartupTrafficGate(socket);
         this.events = events;
         this.listener = listener;
         this.meeting = meeting;
         this.primaryListener = primaryListener;
         this.stateSync =
                 new HaproxyReconciler(socket, configuration, earlier, events, listener, primaryListener, ticks);
-        this.access = new SocketAccess(socket);
+        this.access = new SocketAccessTracker(socket);
         this.unreachable = new TrackedFault(events);
         this.worker = new PeriodicWorker(
                 "haproxy-applier",
@@ -161,8 +161,8 @@ public final class RuntimeApplier implements Stage {
         return sharedReading;
     }
 
-    public Optional<SocketFault> socketFault() {
-        return access.fault().filter(fault -> withheld.isEmpty() || fault.type() != SocketFault.Type.BELOW_ADMIN);
+    public Optional<SocketMisconfiguration> socketFault() {
+        return access.fault().filter(fault -> withheld.isEmpty() || fault.type() != SocketMisconfiguration.Type.BELOW_ADMIN);
     }
 
     /** Makes the applier send no command, and say what it would have sent. Call it before the start. */

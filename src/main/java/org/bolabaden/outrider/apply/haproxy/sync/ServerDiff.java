@@ -34,7 +34,7 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
  *
  * <p>The order keeps every pool filled. Servers are added first. Then, pool by pool and in one line, servers come in
  * before others go out ({@code new ready; old maint}). Deletions are last. A server that is no longer listed is drained
- * first; {@link RemovedServers} says when it may be deleted. Single-primary pools come first, and a switch is sent with
+ * first; {@link RemovedServerDrainTracker} says when it may be deleted. Single-primary pools come first, and a switch is sent with
  * nothing in between: count the sessions, {@code new ready; old maint}, shut the old primary's sessions.
  */
 final class ServerDiff {
@@ -126,7 +126,7 @@ final class ServerDiff {
                 phases.prepare.add(new SetWeight(server.ref(), server.weight()));
             }
             if (pool.handWritten()) {
-                UserServerCommands.comeIn(server.ref(), phases.in);
+                HandWrittenServerCommands.comeIn(server.ref(), phases.in);
             } else {
                 phases.in.add(new SetState(server.ref(), Admin.READY));
             }
@@ -195,7 +195,7 @@ final class ServerDiff {
     }
 
     private void handWritten(DesiredState.Server server, ServerState now, Turns phases, boolean exclusive) {
-        UserServerCommands handWritten = new UserServerCommands(limits, exclusive);
+        HandWrittenServerCommands handWritten = new HandWrittenServerCommands(limits, exclusive);
         if (server.ready()) {
             handWritten.ready(server, now, phases.in);
             weigh(server.weight(), now, phases);

@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.desired.CheckAdvice;
-import org.bolabaden.outrider.apply.haproxy.desired.DerivedBackends;
-import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckInference;
+import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckSuggestions;
+import org.bolabaden.outrider.apply.haproxy.desired.AuxiliaryBackendNames;
+import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -68,7 +68,7 @@ record ServersInRotation(
             return Served.AS_PLANNED;
         }
         boolean neverMet = actual.isEmpty() && binding.equals(ServerMapping.NONE);
-        if (backend == null && !(alone && (neverMet || service.service().section() == Section.TCP))) {
+        if (backend == null && !(alone && (neverMet || service.service().section() == ServicesYamlSection.TCP))) {
             return Served.AS_PLANNED;
         }
         if (backend == null && mayBeServedByAnother(service)) {
@@ -117,7 +117,7 @@ record ServersInRotation(
                 .filter(ref -> !now.serverStats().containsKey(ref))
                 .collect(Collectors.toSet());
         Set<ServerRef> chosen = chosen(backend, now, standby);
-        return chosen.isEmpty() ? chosen(DerivedBackends.edge(backend), now, standby) : chosen;
+        return chosen.isEmpty() ? chosen(AuxiliaryBackendNames.edge(backend), now, standby) : chosen;
     }
 
     /** Returns the servers of a backend that can get the next session, including those that an operator wrote. */
@@ -182,7 +182,7 @@ record ServersInRotation(
         }
         if (state.checkedDown()
                 && !state.agentConfigured()
-                && row.filter(HaproxyCheckInference::passed).isPresent()) {
+                && row.filter(HealthCheckTypeDetector::passed).isPresent()) {
             return out("down", ref + " passes HAProxy's health check again, and returns after 'rise' passes in a row");
         }
         String check = row.map(ProxyStats::checkSaid)
@@ -192,7 +192,7 @@ record ServersInRotation(
         // If our check asks for less than HAProxy's, the reason includes what to write into services.yaml.
         String advice = Optional.of(state)
                 .filter(down -> down.checkedDown() && !service.isFollowed())
-                .flatMap(down -> CheckAdvice.toSee(service, server.backend().check(), down, row))
+                .flatMap(down -> HealthCheckSuggestions.toSee(service, server.backend().check(), down, row))
                 .map(text -> "; " + text)
                 .orElse("");
         return out(state.stopping() ? "stopping" : "down", "HAProxy itself has taken " + ref + " out" + check + advice);

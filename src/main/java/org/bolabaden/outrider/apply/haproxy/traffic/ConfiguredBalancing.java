@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.desired.ConfiguredServers;
-import org.bolabaden.outrider.apply.haproxy.desired.UserBackendWeights;
+import org.bolabaden.outrider.apply.haproxy.desired.HandWrittenBackendWeights;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -41,7 +41,7 @@ public final class ConfiguredBalancing {
         // Different weights in the registry replace the file's.
         boolean byRegistry =
                 service.backends().stream().map(Backend::weight).distinct().count() > 1;
-        boolean fixed = !UserBackendWeights.spreads(row.algorithm())
+        boolean fixed = !HandWrittenBackendWeights.spreads(row.algorithm())
                 || read.weightedByOthers().contains(name);
         return new PoolBalancingConfig(fixed, byRegistry ? Map.of() : weights, dedicated);
     }

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.apply.haproxy.socket.TableRow;
+import org.bolabaden.outrider.apply.haproxy.socket.ResponseTableCursor;
 import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.apply.haproxy.sync.SharedHaproxyPoll;
@@ -100,7 +100,7 @@ final class CounterReader {
 
     private Map<String, Backend> readBackends() throws IOException {
         // In "show stat", type 2 selects backends.
-        TableRow row = TableRow.before(table("show stat -1 2 -1"), ',', "pxname", "iid", "stot");
+        ResponseTableCursor row = ResponseTableCursor.before(table("show stat -1 2 -1"), ',', "pxname", "iid", "stot");
         Map<String, Backend> now = new HashMap<>();
         while (row.next()) {
             now.put(

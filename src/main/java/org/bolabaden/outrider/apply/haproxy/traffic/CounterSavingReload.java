@@ -1,11 +1,11 @@
 package org.bolabaden.outrider.apply.haproxy.traffic;
 
 import java.util.List;
-import org.bolabaden.outrider.apply.render.Reload;
+import org.bolabaden.outrider.apply.render.ReloadStrategy;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 
 /** Reads HAProxy's counters before each reload, since the worker takes them with it. */
-public record CounterSavingReload(Reload haproxy, HaproxyRequestCounter requests) implements Reload {
+public record CounterSavingReload(ReloadStrategy haproxy, HaproxyRequestCounter requests) implements ReloadStrategy {
     @Override
     public Outcome reload(Template template) {
         requests.read();

@@ -25,7 +25,7 @@ public final class DryRunObserver {
     // While the history does not collect them, further observations are dropped.
     private static final int MAX_ENDED = 5_000;
 
-    private final Map<String, ObservationAccumulator> open = new HashMap<>();
+    private final Map<String, DryRunObservationAccumulator> open = new HashMap<>();
     private final List<Observation> ended = new ArrayList<>();
 
     /**
@@ -53,7 +53,7 @@ public final class DryRunObserver {
             if (!down) {
                 begin(server, withheld, at);
             } else if (!confirmed && !before.faults().down() && before.inRotation()) {
-                end(new ObservationAccumulator(Finding.OUTAGE, server, "HAProxy was first", at)
+                end(new DryRunObservationAccumulator(Finding.OUTAGE, server, "HAProxy was first", at)
                         .figures()
                         .as(Finding.OUTAGE, Progress.ENDED));
             }
@@ -62,7 +62,7 @@ public final class DryRunObserver {
 
     /** Extends or ends the server's observation, and returns true if HAProxy has confirmed a removal. */
     private boolean follow(String server, boolean down, DryRunChanges withheld, Instant at) {
-        ObservationAccumulator one = open.get(server);
+        DryRunObservationAccumulator one = open.get(server);
         if (one == null) {
             return false;
         }
@@ -87,7 +87,7 @@ public final class DryRunObserver {
         boolean removed = withheld.removed().containsKey(server);
         String why = (removed ? withheld.removed() : withheld.lowered()).get(server);
         if (why != null && !open.containsKey(server)) {
-            open.put(server, new ObservationAccumulator(removed ? Finding.UNCONFIRMED : Finding.SLOW, server, why, at));
+            open.put(server, new DryRunObservationAccumulator(removed ? Finding.UNCONFIRMED : Finding.SLOW, server, why, at));
         }
     }
 
@@ -101,13 +101,13 @@ public final class DryRunObserver {
     /** Returns true if HAProxy may soon confirm a removal, so that a late reading would overstate Outrider's lead. */
     synchronized boolean awaitsConfirmation() {
         return open.values().stream()
-                .map(ObservationAccumulator::figures)
+                .map(DryRunObservationAccumulator::figures)
                 .anyMatch(one -> one.kind() == Finding.UNCONFIRMED && one.seconds() < CONFIRMATION.toSeconds());
     }
 
     /** Returns the observations that have ended and are not stored yet, and then the ongoing ones. */
     public synchronized List<Observation> unstored() {
-        return Stream.concat(ended.stream(), open.values().stream().map(ObservationAccumulator::figures))
+        return Stream.concat(ended.stream(), open.values().stream().map(DryRunObservationAccumulator::figures))
                 .toList();
     }
 

@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.apply.haproxy.traffic;
 
-import org.bolabaden.outrider.apply.haproxy.socket.TableRow;
+import org.bolabaden.outrider.apply.haproxy.socket.ResponseTableCursor;
 
 /**
  * What one worker has counted of a server's HTTP requests. It counts a status code when the headers arrive.
@@ -24,7 +24,7 @@ public record HttpCounters(
         long aborted) {
     static final HttpCounters NONE = new HttpCounters(0, 0, 0, 0, 0, 0, 0, 0);
 
-    static HttpCounters of(TableRow row) {
+    static HttpCounters of(ResponseTableCursor row) {
         return new HttpCounters(
                 row.number("stot"),
                 row.number("wretr") + row.number("wredis"),

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
 import java.util.Optional;
-import org.bolabaden.outrider.support.json.SkippableRecord;
+import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
@@ -30,7 +30,7 @@ public record Observation(
         Optional<Long> latencyMs,
         Optional<Long> othersLatencyMs,
         String why)
-        implements SkippableRecord {
+        implements SkipIfInvalidRecord {
     /** What Outrider would have done, and whether HAProxy agreed. */
     @RegisterForReflection
     public enum Finding implements LowerCaseEnum {

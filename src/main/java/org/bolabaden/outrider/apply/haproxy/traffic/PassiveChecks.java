@@ -44,8 +44,8 @@ public final class PassiveChecks implements Stage {
     private final CounterReader reader;
     private final RuntimeApplier applier;
     private final TrafficListener listener;
-    private final ServerResponses responses;
-    private final PassiveCheckLimit limit = new PassiveCheckLimit();
+    private final BackendResponseCounter responses;
+    private final TriggeredCheckRateLimiter limit = new TriggeredCheckRateLimiter();
     private final DryRunObserver observer = new DryRunObserver();
     private final PeriodicWorker worker;
     private Map<String, ServerCounters> before = Map.of();
@@ -62,7 +62,7 @@ public final class PassiveChecks implements Stage {
         this.reader = new CounterReader(socket);
         this.applier = applier;
         this.listener = listener;
-        this.responses = new ServerResponses(listener);
+        this.responses = new BackendResponseCounter(listener);
         this.worker = new PeriodicWorker(
                 "haproxy-passive-checks",
                 LONGEST_TURN,

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
-import org.bolabaden.outrider.apply.haproxy.socket.TableRow;
+import org.bolabaden.outrider.apply.haproxy.socket.ResponseTableCursor;
 import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
@@ -32,17 +32,17 @@ public record ServerCounters(
         long responseErrors,
         long weight,
         HttpCounters responses,
-        SlidingMean time,
-        ServerFaults faults) {
+        ResponseTimeMovingAverage time,
+        ServerErrorStats faults) {
     static final ServerCounters NONE =
-            new ServerCounters(0, 0, 0, 0, 0, 0, 0, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE);
+            new ServerCounters(0, 0, 0, 0, 0, 0, 0, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE);
 
     /** The command that asks for the statistics of the servers (type 4) of all proxies. */
     static final String QUESTION = "show stat -1 4 -1";
 
     /** Reads the servers' rows of a table of statistics, by {@code backend/server}. */
     public static Map<String, ServerCounters> parse(List<String> answer) throws UnreadableReplyException {
-        TableRow row = TableRow.before(
+        ResponseTableCursor row = ResponseTableCursor.before(
                 answer, ',', "pxname", "svname", "scur", "stot", "bin", "bout", "econ", "eresp", "wretr");
         Map<String, ServerCounters> counters = new HashMap<>();
         while (row.next()) {
@@ -53,7 +53,7 @@ public record ServerCounters(
         return counters;
     }
 
-    static ServerCounters of(TableRow row) {
+    static ServerCounters of(ResponseTableCursor row) {
 
         boolean http = row.number("stot") > 0 && row.text("mode").equals("http");
         return new ServerCounters(
@@ -66,12 +66,12 @@ public record ServerCounters(
                 weight(row),
                 http ? HttpCounters.of(row) : HttpCounters.NONE,
                 http
-                        ? new SlidingMean(row.number("req_tot"), row.number("hrsp_4xx"), row.number("rtime"))
-                        : SlidingMean.NONE,
-                ServerFaults.of(row));
+                        ? new ResponseTimeMovingAverage(row.number("req_tot"), row.number("hrsp_4xx"), row.number("rtime"))
+                        : ResponseTimeMovingAverage.NONE,
+                ServerErrorStats.of(row));
     }
 
-    private static long weight(TableRow row) {
+    private static long weight(ResponseTableCursor row) {
         String status = row.text("status");
         return status.startsWith("DRAIN")
                         || status.startsWith("MAINT")

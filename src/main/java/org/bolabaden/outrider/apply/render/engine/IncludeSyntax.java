@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 final class IncludeSyntax extends IncludeSectionHelper.Factory {
     private static final Pattern WITH_FRAGMENT = Pattern.compile("(.*)(\\$[a-zA-Z0-9_]+)");
 
-    private final TemplateFiles files;
+    private final IncludedTemplateFiles files;
 
-    IncludeSyntax(TemplateFiles files) {
+    IncludeSyntax(IncludedTemplateFiles files) {
         this.files = files;
     }
 

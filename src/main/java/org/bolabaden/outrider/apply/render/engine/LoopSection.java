@@ -20,12 +20,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.model.EdgeRouter;
+import org.bolabaden.outrider.apply.render.model.PeerForwardingRouter;
 import org.bolabaden.outrider.apply.render.model.ServiceModel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Qute's {@code {#for}} and {@code {#each}}, within a {@link RenderBudget}. Qute's own loop reserves a list as long as
+ * Qute's {@code {#for}} and {@code {#each}}, within a {@link RenderLimitTracker}. Qute's own loop reserves a list as long as
  * the number that it counts to, and keeps the nodes of every iteration to the end.
  *
  * @param kept each service's text from the last rendering; empty if nothing is kept
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param otherwise the block of {@code {#else}}; null if there is none
  */
 record LoopSection(
-        RenderBudget budget,
+        RenderLimitTracker budget,
         Optional<ServiceFragmentCache> kept,
         String alias,
         Expression iterable,
@@ -42,7 +42,7 @@ record LoopSection(
         implements SectionHelper {
 
     /** Creates the loop from the parameters that Qute has parsed. */
-    static LoopSection of(RenderBudget budget, Optional<ServiceFragmentCache> kept, SectionInitContext context) {
+    static LoopSection of(RenderLimitTracker budget, Optional<ServiceFragmentCache> kept, SectionInitContext context) {
         return new LoopSection(
                 budget,
                 kept,
@@ -54,22 +54,22 @@ record LoopSection(
 
     @Override
     public CompletionStage<ResultNode> resolve(SectionResolutionContext context) {
-        return RenderBudget.stage(() -> text(context));
+        return RenderLimitTracker.stage(() -> text(context));
     }
 
     private ResultNode text(SectionResolutionContext context) {
-        RenderedText text = budget.text(origin);
-        Object over = RenderBudget.now(context.evaluate(iterable));
+        RenderedSectionText text = budget.text(origin);
+        Object over = RenderLimitTracker.now(context.evaluate(iterable));
         Iterator<?> elements = over == null ? Collections.emptyIterator() : elements(over);
         if (over != null && otherwise != null && !elements.hasNext()) {
-            text.add(RenderBudget.now(context.execute(otherwise, context.resolutionContext())));
+            text.add(RenderLimitTracker.now(context.execute(otherwise, context.resolutionContext())));
         }
         for (int index = 0; elements.hasNext(); index++) {
             budget.step(origin);
             Element element = new Element(alias, elements.next(), index, elements.hasNext());
             if (kept.isPresent() && element.value() instanceof ServiceModel service) {
                 text.append(kept.get().of(origin.getLine(), service, () -> textOf(context, element)));
-            } else if (kept.isPresent() && element.value() instanceof EdgeRouter route) {
+            } else if (kept.isPresent() && element.value() instanceof PeerForwardingRouter route) {
                 text.append(kept.get().of(origin.getLine(), route, () -> textOf(context, element)));
             } else {
                 text.add(round(context, element));
@@ -85,7 +85,7 @@ record LoopSection(
     }
 
     private static ResultNode round(SectionResolutionContext context, Element element) {
-        return RenderBudget.now(context.execute(context.resolutionContext().createChild(element, null)));
+        return RenderLimitTracker.now(context.execute(context.resolutionContext().createChild(element, null)));
     }
 
     private Iterator<?> elements(Object over) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.support.files.Quoting;
+import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
 import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 import org.jspecify.annotations.Nullable;
 
@@ -24,17 +24,17 @@ import org.jspecify.annotations.Nullable;
 final class ParsedTemplate {
     private final String input;
     private final String source;
-    private final TemplateFiles files;
+    private final IncludedTemplateFiles files;
     private final UnresolvedNameTracker misses = new UnresolvedNameTracker();
-    private final RenderBudget budget;
+    private final RenderLimitTracker budget;
     private final Engine engine;
     private @Nullable Template template;
 
     ParsedTemplate(String input, String source, RenderLimits limits, Optional<ServiceFragmentCache> kept) {
         this.input = input;
         this.source = source;
-        this.files = new TemplateFiles(input);
-        this.budget = new RenderBudget(limits);
+        this.files = new IncludedTemplateFiles(input);
+        this.budget = new RenderLimitTracker(limits);
         this.engine = engine(limits, kept);
     }
 
@@ -45,8 +45,8 @@ final class ParsedTemplate {
             } else {
                 budget.renew();
             }
-            RenderedText text = budget.whole(template.getRootNode().getOrigin());
-            RenderBudget.now(template.data(model).consume(text::append));
+            RenderedSectionText text = budget.whole(template.getRootNode().getOrigin());
+            RenderLimitTracker.now(template.data(model).consume(text::append));
             return text.text();
         } catch (RuntimeException | OutOfMemoryError | StackOverflowError mistake) {
             throw new TemplateErrorText(files, misses, ProgramOutputRedactor.about(source)).of(input, mistake);
@@ -63,16 +63,16 @@ final class ParsedTemplate {
     private Engine engine(RenderLimits limits, Optional<ServiceFragmentCache> kept) {
         EngineBuilder builder = Engine.builder().addDefaults();
         builder.addSectionHelper(
-                new BudgetedSection(new LoopSectionHelper.Factory(), context -> LoopSection.of(budget, kept, context)));
-        builder.addSectionHelper(BudgetedSection.nested(new IncludeSyntax(files), budget));
-        builder.addSectionHelper(BudgetedSection.nested(new EvalSectionHelper.Factory(), budget));
+                new RenderLimitedSectionFactory(new LoopSectionHelper.Factory(), context -> LoopSection.of(budget, kept, context)));
+        builder.addSectionHelper(RenderLimitedSectionFactory.nested(new IncludeSyntax(files), budget));
+        builder.addSectionHelper(RenderLimitedSectionFactory.nested(new EvalSectionHelper.Factory(), budget));
         builder.addLocator(files);
-        builder.addValueResolver(new ScopeLookup());
+        builder.addValueResolver(new TemplateVariableLookup());
         ValueResolver methods = new ReflectionValueResolver();
         builder.addValueResolver(new StringSizeGuard(methods, limits, budget));
         builder.addValueResolver(methods);
-        builder.addValueResolver(quoting("haproxy", Quoting::haproxy));
-        builder.addValueResolver(quoting("yaml", Quoting::yaml));
+        builder.addValueResolver(quoting("haproxy", ProxyConfigQuoting::haproxy));
+        builder.addValueResolver(quoting("yaml", ProxyConfigQuoting::yaml));
         builder.addValueResolver(misses);
         return builder.strictRendering(true)
                 .removeStandaloneLines(true)

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.apply.render.model.EdgeRouter;
+import org.bolabaden.outrider.apply.render.model.PeerForwardingRouter;
 import org.bolabaden.outrider.apply.render.model.ServiceModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.support.observe.MemoizedResults;
+import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 
 /**
  * Caches the text that each loop of one built-in template rendered for each service and discovered route, so that a change
@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.observe.MemoizedResults;
  * user's template.
  */
 public final class ServiceFragmentCache {
-    private final MemoizedResults<Place, String> texts = new MemoizedResults<>();
+    private final KeyedMemoizer<Place, String> texts = new KeyedMemoizer<>();
     private Optional<ParsedTemplate> template = Optional.empty();
 
     /** The cache key: a service, and the template's line at which the loop begins. */
@@ -44,7 +44,7 @@ public final class ServiceFragmentCache {
     }
 
     /** Returns the same for the routers of a discovered route. */
-    String of(int line, EdgeRouter route, Supplier<String> render) {
+    String of(int line, PeerForwardingRouter route, Supplier<String> render) {
         return texts.of(new Place(line, route.name()), route, render);
     }
 

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletionStage;
  *
  * @param methods makes the calls that are within the limit
  */
-record StringSizeGuard(ValueResolver methods, RenderLimits limits, RenderBudget budget) implements ValueResolver {
+record StringSizeGuard(ValueResolver methods, RenderLimits limits, RenderLimitTracker budget) implements ValueResolver {
     private static final Set<String> GROWING = Set.of("repeat", "indent", "concat", "replace", "replaceAll");
 
     @Override
@@ -26,7 +26,7 @@ record StringSizeGuard(ValueResolver methods, RenderLimits limits, RenderBudget 
     @Override
     public CompletionStage<Object> resolve(EvalContext call) {
         Expression last = call.getParams().getLast();
-        Object argument = RenderBudget.now(call.evaluate(last));
+        Object argument = RenderLimitTracker.now(call.evaluate(last));
         long size = argument instanceof Number count
                 ? count.intValue()
                 : String.valueOf(argument).length();
@@ -37,7 +37,7 @@ record StringSizeGuard(ValueResolver methods, RenderLimits limits, RenderBudget 
                     call.getName() + " needs more memory than there is, expected a text of at most " + limits.size());
         }
         CompletionStage<Object> result = methods.resolve(call);
-        budget.make(last.getOrigin(), String.valueOf(RenderBudget.now(result)).length());
+        budget.make(last.getOrigin(), String.valueOf(RenderLimitTracker.now(result)).length());
         return result;
     }
 }

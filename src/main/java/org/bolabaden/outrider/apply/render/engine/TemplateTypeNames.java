@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.apply.render.model.ModelPart;
+import org.bolabaden.outrider.apply.render.model.DocumentedTemplateType;
 import org.jspecify.annotations.Nullable;
 
 /** Names the types of a template's values as its author knows them, instead of by their Java classes. */
@@ -61,7 +61,7 @@ final class TemplateTypeNames {
     }
 
     private static boolean isOurs(Class<?> type) {
-        return ModelPart.class.isAssignableFrom(type);
+        return DocumentedTemplateType.class.isAssignableFrom(type);
     }
 
     private static List<String> properties(Class<?> type) {

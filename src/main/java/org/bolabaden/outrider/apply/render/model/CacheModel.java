@@ -9,4 +9,4 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
  * @param seconds how long they may be cached
  */
 @RegisterForReflection
-public record CacheModel(String scope, long seconds) implements ModelPart {}
+public record CacheModel(String scope, long seconds) implements DocumentedTemplateType {}

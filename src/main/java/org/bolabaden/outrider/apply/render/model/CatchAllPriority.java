@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.apply.render.model;
 
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.plan.Plan;
 
@@ -10,15 +10,15 @@ final class CatchAllPriority {
     private static final int USUAL = 1;
     // A priority below that of every router from labels, which are clamped at half of this value. A 32-bit Traefik
     // still accepts it.
-    private static final int BELOW_LABELS = -TraefikRouters.ABOVE_LABELS;
+    private static final int BELOW_LABELS = -TraefikRouterPlan.ABOVE_LABELS;
 
     private CatchAllPriority() {}
 
-    static int of(TraefikRouters routers, Plan plan) {
+    static int of(TraefikRouterPlan routers, Plan plan) {
         IntStream passing = plan.services().values().stream()
                 .flatMap(service -> service.service().route().stream())
                 .flatMap(route -> route.variants().stream())
-                .mapToInt(EntryPointForwarding::priority);
+                .mapToInt(RouteForwardingPlan::priority);
         IntStream refusing = plan.forwarding().closed().stream().mapToInt(NodeForwardingConfig.Closed::priority);
         int lowest = IntStream.concat(passing, refusing).reduce(routers.lowestOfUser(), Math::min);
         return lowest > USUAL ? USUAL : BELOW_LABELS;

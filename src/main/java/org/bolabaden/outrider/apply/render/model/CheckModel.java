@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.render.model;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.net.URI;
-import org.bolabaden.outrider.config.registry.checks.StatusRanges;
+import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 
 /**
  * How backends are checked.
@@ -30,7 +30,7 @@ public record CheckModel(
         long intervalMillis,
         long timeoutMillis,
         boolean busy)
-        implements ModelPart {
+        implements DocumentedTemplateType {
 
     /**
      * Whether Traefik can make this check itself with the same verdict as Outrider. That needs an HTTP check, a path
@@ -59,6 +59,6 @@ public record CheckModel(
 
     // Unless its check names a status code, Traefik takes 200 to 399 for healthy.
     private static boolean areUsual(String status) {
-        return StatusRanges.parse(status).ranges().stream().allMatch(range -> range.from() >= 200 && range.to() <= 399);
+        return HttpStatusRanges.parse(status).ranges().stream().allMatch(range -> range.from() >= 200 && range.to() <= 399);
     }
 }

@@ -44,7 +44,7 @@ public record HaproxyModel(
         List<String> trustedProxies,
         String moreCertificates,
         String challenges)
-        implements ModelPart {
+        implements DocumentedTemplateType {
     // HAProxy's internal listeners use a port that IANA has not assigned, below Linux's ephemeral range.
     private static final int OWN_PORT = 21_879;
 

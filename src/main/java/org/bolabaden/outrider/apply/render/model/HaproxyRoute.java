@@ -4,15 +4,15 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.HostClaim;
+import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.support.files.Quoting;
+import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
 
 /** Requests or connections that a frontend of HAProxy sends to a service. */
 @RegisterForReflection
 public record HaproxyRoute(ServiceModel service, SiteModel.Claim claim) {
     /**
-     * Returns the routes of these services in the order in which HAProxy tries them, which {@link HostClaim} defines.
+     * Returns the routes of these services in the order in which HAProxy tries them, which {@link HostPathRoute} defines.
      */
     static Stream<HaproxyRoute> of(List<ServiceModel> services) {
         return services.stream()
@@ -28,8 +28,8 @@ public record HaproxyRoute(ServiceModel service, SiteModel.Claim claim) {
     }
 
     private String path() {
-        return HostClaim.isExact(claim.path())
-                ? "-m reg " + Quoting.haproxy("^" + Quoting.regex(HostClaim.stem(claim.path())) + "/+$")
+        return HostPathRoute.isExact(claim.path())
+                ? "-m reg " + ProxyConfigQuoting.haproxy("^" + ProxyConfigQuoting.regex(HostPathRoute.stem(claim.path())) + "/+$")
                 : "-m beg " + claim.path() + "/";
     }
 

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.files.FileContent;
  * @param direct the backends that lead to one node each
  * @param pools the backends that choose among the owners of one service
  * @param sticky the backends of the {@link StickyRouter}s, whose first server is this node
- * @param shares the backends of the {@link ShareRouter}s, whose first server is this node too
+ * @param shares the backends of the {@link SpilloverRouter}s, whose first server is this node too
  * @param watched the entry points of other nodes that HAProxy checks for the pools
  * @param turns the sections whose sessions end when a turn passes
  * @param closed the routers for routes that this node may not pass on

@@ -3,22 +3,22 @@ package org.bolabaden.outrider.apply.render.model;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Balance;
+import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.plan.HopWeight;
+import org.bolabaden.outrider.plan.NodeForwardingWeight;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.plan.SpilloverPool;
 import org.bolabaden.outrider.support.files.FileContent;
-import org.bolabaden.outrider.support.files.Quoting;
+import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
 
 /** Derives from a plan what templates need for hops between nodes, such as HAProxy's listener and backends. Pure. */
 final class HopModelFactory {
@@ -32,7 +32,7 @@ final class HopModelFactory {
 
     private HopModelFactory() {}
 
-    static HopModel of(Plan plan, NodeSettings.Traefik settings, TraefikRouters routers) {
+    static HopModel of(Plan plan, NodeSettings.Traefik settings, TraefikRouterPlan routers) {
         NodeForwardingConfig forwarding = plan.forwarding();
         Optional<NodeForwardingConfig.Listener> listener = forwarding.listener();
         List<NodeForwardingConfig.Target> targets =
@@ -87,10 +87,10 @@ final class HopModelFactory {
     private static Stream<HopModel.Backend> webSockets(Service service, NodeForwardingConfig.Listener listener) {
         return service.route().stream()
                 .flatMap(route -> route.variants().stream())
-                .map(EntryPointForwarding::scheme)
+                .map(RouteForwardingPlan::scheme)
                 .map(scheme -> new HopModel.Backend(
                         HopBackendNames.ofWebSockets(service.name(), scheme),
-                        scheme == EdgeScheme.HTTPS,
+                        scheme == EntryPointScheme.HTTPS,
                         false,
                         "",
                         "",
@@ -103,7 +103,7 @@ final class HopModelFactory {
     private static HopModel.Backend direct(NodeForwardingConfig.Target target, boolean http2) {
         return new HopModel.Backend(
                 HopBackendNames.ofNode(target.node(), target.scheme(), http2),
-                target.scheme() == EdgeScheme.HTTPS,
+                target.scheme() == EntryPointScheme.HTTPS,
                 http2,
                 "",
                 "",
@@ -125,21 +125,21 @@ final class HopModelFactory {
     private static Stream<HopModel.Backend> pools(ServicePlan plan, List<NodeForwardingConfig.Target> targets) {
         return plan.service().route().stream()
                 .flatMap(route -> route.variants().stream()
-                        .filter(variant -> variant.hopKind() == EntryPointForwarding.HopKind.PROXY_POOL)
+                        .filter(variant -> variant.hopKind() == RouteForwardingPlan.HopKind.PROXY_POOL)
                         .map(variant -> pool(plan, route, variant, targets)));
     }
 
     private static HopModel.Backend pool(
             ServicePlan plan,
             DiscoveredRoute route,
-            EntryPointForwarding variant,
+            RouteForwardingPlan variant,
             List<NodeForwardingConfig.Target> targets) {
         Service service = plan.service();
         long checkMillis =
                 service.backends().getFirst().check().schedule().timeout().toMillis();
         return new HopModel.Backend(
                 HopBackendNames.ofPool(service.name(), variant.scheme()),
-                variant.scheme() == EdgeScheme.HTTPS,
+                variant.scheme() == EntryPointScheme.HTTPS,
                 route.http2(),
                 service.balance().key(),
                 route.sticky() ? cookieName(service, route, variant) : "",
@@ -147,7 +147,7 @@ final class HopModelFactory {
                 targets.stream()
                         .filter(target -> target.scheme() == variant.scheme())
                         .map(target -> server(target, route.http2())
-                                .weighing(HopWeight.of(target.node(), plan, variant)
+                                .weighing(NodeForwardingWeight.of(target.node(), plan, variant)
                                         .weight()
                                         .value()))
                         .toList());
@@ -159,7 +159,7 @@ final class HopModelFactory {
                 share.name(),
                 like.tls(),
                 like.http2(),
-                Balance.LEASTCONN.key(),
+                BalanceAlgorithm.LEASTCONN.key(),
                 "",
                 like.connectMillis(),
                 share.servers().stream()
@@ -201,21 +201,21 @@ final class HopModelFactory {
                 1);
     }
 
-    static String cookieName(Service service, DiscoveredRoute route, EntryPointForwarding variant) {
-        return EdgeRouter.cookieOf(EdgeRouters.name(service, route, variant));
+    static String cookieName(Service service, DiscoveredRoute route, RouteForwardingPlan variant) {
+        return PeerForwardingRouter.cookieOf(PeerForwardingRouterFactory.name(service, route, variant));
     }
 
     static String cookieValue(NodeForwardingConfig.Target target, boolean http2) {
-        return FileContent.of(EdgeRouters.written(target.edge(), http2))
+        return FileContent.of(PeerForwardingRouterFactory.written(target.edge(), http2))
                 .fingerprint()
                 .substring(0, 16);
     }
 
-    private static List<HopModel.Refusal> refusals(Plan plan, NodeSettings.Traefik settings, TraefikRouters routers) {
+    private static List<HopModel.Refusal> refusals(Plan plan, NodeSettings.Traefik settings, TraefikRouterPlan routers) {
         NodeForwardingConfig forwarding = plan.forwarding();
         boolean byRouter = routers.checksTlsOptionsByRouter(settings);
         return Stream.concat(forwarding.closed().stream(), withheld(plan))
-                .flatMap(closed -> EdgeEntryPoint.of(closed.scheme(), forwarding.here(), settings)
+                .flatMap(closed -> ForwardingRouterEntryPoint.of(closed.scheme(), forwarding.here(), settings)
                         .map(entryPoint -> refusal(closed, entryPoint, byRouter, routers.forms()))
                         .stream())
                 .toList();
@@ -225,7 +225,7 @@ final class HopModelFactory {
     private static Stream<NodeForwardingConfig.Closed> withheld(Plan plan) {
         return plan.services().values().stream()
                 .filter(one -> one.service().route().isPresent()
-                        && (EdgeRouters.isPassedOver(one)
+                        && (PeerForwardingRouterFactory.isPassedOver(one)
                                 || plan.closed().containsKey(one.service().name())))
                 .flatMap(one -> withheld(one.service().route().orElseThrow()));
     }
@@ -249,8 +249,8 @@ final class HopModelFactory {
      *     its owner's options, as a forwarding one does. It inherits none, which that Traefik would take for a conflict
      */
     private static HopModel.Refusal refusal(
-            NodeForwardingConfig.Closed closed, EdgeEntryPoint entryPoint, boolean byRouter, RuleFormSelector forms) {
-        Optional<RuleFormSelector.OfRoute> tls = byRouter
+            NodeForwardingConfig.Closed closed, ForwardingRouterEntryPoint entryPoint, boolean byRouter, HostRuleStyleSelector forms) {
+        Optional<HostRuleStyleSelector.OfRoute> tls = byRouter
                 ? closed.tlsOptions()
                         .map(options -> forms.ofRefusal(closed.host().text(), options, entryPoint))
                 : Optional.empty();
@@ -264,10 +264,10 @@ final class HopModelFactory {
                                 .replace(
                                         "Host(`" + closed.host() + "`)",
                                         "HostRegexp(`(?i)^"
-                                                + Quoting.regex(closed.host().text()) + "[.]?$`)"),
+                                                + ProxyConfigQuoting.regex(closed.host().text()) + "[.]?$`)"),
                 closed.priority(),
                 entryPoint.entryPoint(),
-                entryPoint.tls() || (byRouter && closed.scheme() == EdgeScheme.HTTPS),
-                tls.map(RuleFormSelector.OfRoute::options).orElse(""));
+                entryPoint.tls() || (byRouter && closed.scheme() == EntryPointScheme.HTTPS),
+                tls.map(HostRuleStyleSelector.OfRoute::options).orElse(""));
     }
 }

@@ -13,7 +13,7 @@ import java.util.TreeSet;
  * @param taken ports on which another program listens for IPv6
  */
 @RegisterForReflection
-public record Ipv6Model(boolean present, Set<Integer> taken) implements ModelPart {
+public record Ipv6Model(boolean present, Set<Integer> taken) implements DocumentedTemplateType {
     static final Ipv6Model NONE = new Ipv6Model(false, Set.of());
 
     public Ipv6Model {

@@ -11,8 +11,8 @@ public interface LocalTraefikModel {
     /** A Traefik that has no routers from other sources. */
     LocalTraefikModel EMPTY = new LocalTraefikModel() {
         @Override
-        public TraefikRouters routers(NodeSettings configured, String registry, Collection<Service> services) {
-            return TraefikRouters.ALONE;
+        public TraefikRouterPlan routers(NodeSettings configured, String registry, Collection<Service> services) {
+            return TraefikRouterPlan.ALONE;
         }
 
         @Override
@@ -26,7 +26,7 @@ public interface LocalTraefikModel {
      *
      * @param registry the registry's version, which tells the services apart from earlier ones
      */
-    TraefikRouters routers(NodeSettings configured, String registry, Collection<Service> services);
+    TraefikRouterPlan routers(NodeSettings configured, String registry, Collection<Service> services);
 
     /** Returns the notes for the operator on the routers that were last planned, one line each. */
     List<String> notes();

@@ -26,7 +26,7 @@ public record MaintenanceModel(String bind, List<Page> pages, List<ClosingRouter
 
     /** The priority of the routers, which is above that of every label and service. */
     public int priority() {
-        return TraefikRouters.ABOVE_LABELS + 100;
+        return TraefikRouterPlan.ABOVE_LABELS + 100;
     }
 
     /** Returns the page of that service; none if it is open. */

@@ -5,26 +5,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferValidator;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRouteValidator;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.traefik.model.HostHidingRuleRewriter;
+import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.health.drain.SiteClosure;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -34,7 +34,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * and with them its certificate.
  */
 record MaintenanceModelFactory(
-        Plan plan, NodeSettings settings, TraefikRouters beside, TraefikRules rules, List<ServiceModel> http) {
+        Plan plan, NodeSettings settings, TraefikRouterPlan beside, TraefikRules rules, List<ServiceModel> http) {
     private static final String CHALLENGE =
             "Method(`GET`) && PathRegexp(`^/[.]well-known/acme-challenge/[A-Za-z0-9_-]+$`)";
 
@@ -50,7 +50,7 @@ record MaintenanceModelFactory(
         plan.closed().forEach((service, closure) -> {
             pages.add(MaintenanceModel.Page.of(service, closure.message()));
             List<Entrance> entrances =
-                    withOtherEntryPoints(entrances(service, closure).toList(), new ClaimedHost(closure.host()));
+                    withOtherEntryPoints(entrances(service, closure).toList(), new HostNameOrWildcard(closure.host()));
             for (int index = 0; index < entrances.size(); index++) {
                 Entrance at = entrances.get(index);
                 String name = SiteClosure.router(service) + (index == 0 ? "" : ":" + index);
@@ -62,7 +62,7 @@ record MaintenanceModelFactory(
     }
 
     /** A host's routers at an internal entry point, or for plain HTTP, may be part of no service. */
-    private List<Entrance> withOtherEntryPoints(List<Entrance> known, ClaimedHost host) {
+    private List<Entrance> withOtherEntryPoints(List<Entrance> known, HostNameOrWildcard host) {
         if (!HostName.isValid(host.text())) {
             return known;
         }
@@ -70,7 +70,7 @@ record MaintenanceModelFactory(
         Stream<Entrance> others = Stream.of(
                         beside.secureEntryPoints().stream(),
                         beside.entryPoints().stream(),
-                        plan.forwarding().here().of(EdgeScheme.HTTP).stream())
+                        plan.forwarding().here().of(EntryPointScheme.HTTP).stream())
                 .flatMap(names -> names)
                 .distinct()
                 .filter(name -> known.stream().map(Entrance::entryPoint).noneMatch(name::equals))
@@ -81,14 +81,14 @@ record MaintenanceModelFactory(
     private static Entrance at(String entryPoint, boolean secure, String rule) {
         return new Entrance(
                 secure
-                        ? HostHidingRuleRewriter.write(rule, HostHidingRuleRewriter.placeholder(TlsOptions.DEFAULT))
+                        ? HostToRegexpRewriter.write(rule, HostToRegexpRewriter.placeholder(TlsOptions.DEFAULT))
                         : rule,
                 entryPoint,
                 secure,
                 "");
     }
 
-    private String whole(ClaimedHost host) {
+    private String whole(HostNameOrWildcard host) {
         return narrowed(HostPatterns.matcher(host).text(), Stream.empty());
     }
 
@@ -108,9 +108,9 @@ record MaintenanceModelFactory(
     private Stream<Entrance> entrances(ServiceName name, SiteClosure closure) {
         ServicePlan planned = plan.services().get(name);
         if (planned == null) {
-            ClaimedHost host = new ClaimedHost(closure.host());
-            return HostName.isValid(host.domain()) && OfferValidator.isRule(closure.rule(), host)
-                    ? Stream.of(EdgeScheme.values()).flatMap(scheme -> ofRemoved(closure, scheme).stream())
+            HostNameOrWildcard host = new HostNameOrWildcard(closure.host());
+            return HostName.isValid(host.domain()) && AdvertisedRouteValidator.isRule(closure.rule(), host)
+                    ? Stream.of(EntryPointScheme.values()).flatMap(scheme -> ofRemoved(closure, scheme).stream())
                     : Stream.empty();
         }
         return planned.service()
@@ -121,7 +121,7 @@ record MaintenanceModelFactory(
                         .flatMap(model -> ofWritten(planned.service(), model.routers())));
     }
 
-    private Optional<Entrance> ofLabels(DiscoveredRoute route, EntryPointForwarding variant) {
+    private Optional<Entrance> ofLabels(DiscoveredRoute route, RouteForwardingPlan variant) {
         String rule = !route.host().isPattern()
                 ? whole(route.host())
                 : narrowed(
@@ -129,9 +129,9 @@ record MaintenanceModelFactory(
                         Stream.concat(
                                 openAbove(route.host().text(), route.rule(), variant.scheme(), variant.priority()),
                                 variant.except().stream()));
-        return EdgeEntryPoint.of(variant.scheme(), route.here(), settings.traefik())
+        return ForwardingRouterEntryPoint.of(variant.scheme(), route.here(), settings.traefik())
                 .map(at -> {
-                    RuleFormSelector.OfRoute tls = beside.forms()
+                    HostRuleStyleSelector.OfRoute tls = beside.forms()
                             .ofRoute(
                                     route.host(),
                                     variant,
@@ -146,8 +146,8 @@ record MaintenanceModelFactory(
                 });
     }
 
-    private Optional<Entrance> ofRemoved(SiteClosure closure, EdgeScheme scheme) {
-        ClaimedHost host = new ClaimedHost(closure.host());
+    private Optional<Entrance> ofRemoved(SiteClosure closure, EntryPointScheme scheme) {
+        HostNameOrWildcard host = new HostNameOrWildcard(closure.host());
         String rule = !host.isPattern()
                 ? whole(host)
                 : narrowed(
@@ -160,14 +160,14 @@ record MaintenanceModelFactory(
                                         closure.rule().length()),
                                 wantedBelow(host)));
 
-        return EdgeEntryPoint.of(scheme, plan.forwarding().here(), settings.traefik())
-                .map(found -> at(found.entryPoint(), scheme == EdgeScheme.HTTPS, rule));
+        return ForwardingRouterEntryPoint.of(scheme, plan.forwarding().here(), settings.traefik())
+                .map(found -> at(found.entryPoint(), scheme == EntryPointScheme.HTTPS, rule));
     }
 
     /** Returns the rules of the names that anything asks for below a pattern. */
-    private Stream<String> wantedBelow(ClaimedHost pattern) {
+    private Stream<String> wantedBelow(HostNameOrWildcard pattern) {
         return PlannedRouting.of(plan).names().rows().stream()
-                .map(row -> new ClaimedHost(row.host()))
+                .map(row -> new HostNameOrWildcard(row.host()))
                 .filter(host -> host.isFull() && !host.equals(pattern) && pattern.covers(host.text()))
                 .map(host -> HostPatterns.matcher(host).text());
     }
@@ -197,9 +197,9 @@ record MaintenanceModelFactory(
     }
 
     /** Returns the rules of the other applications that rank above a closed pattern. */
-    private Stream<String> openAbove(String host, String rule, EdgeScheme scheme, int priority) {
+    private Stream<String> openAbove(String host, String rule, EntryPointScheme scheme, int priority) {
         return open().flatMap(service -> service.route().stream())
-                .filter(other -> new ClaimedHost(host).covers(other.host().text())
+                .filter(other -> new HostNameOrWildcard(host).covers(other.host().text())
                         && !other.rule().equals(rule))
                 .filter(other -> other.variants().stream()
                         .anyMatch(variant -> variant.scheme() == scheme && variant.priority() > priority))
@@ -220,7 +220,7 @@ record MaintenanceModelFactory(
         return plan.services().values().stream()
                 .map(ServicePlan::service)
                 .filter(service ->
-                        service.section() == Section.HTTP && !plan.closed().containsKey(service.name()));
+                        service.section() == ServicesYamlSection.HTTP && !plan.closed().containsKey(service.name()));
     }
 
     private String narrowed(String rule, Stream<String> ofOthers) {
@@ -233,8 +233,8 @@ record MaintenanceModelFactory(
     /** The nodes' checks still reach the containers, so that the site opens with the copies that work. */
     private Optional<String> checks() {
         return plan.forwarding().marks().all().stream()
-                .map(mark -> HopRules.header(HopHeaders.MARK, mark.header()))
+                .map(mark -> HopCountRouterRules.header(HopHeaders.MARK, mark.header()))
                 .reduce((one, other) -> one + " || " + other)
-                .map(marked -> HopRules.TWICE + " && HeaderRegexp(`User-Agent`, `^outrider/`) && (" + marked + ")");
+                .map(marked -> HopCountRouterRules.TWICE + " && HeaderRegexp(`User-Agent`, `^outrider/`) && (" + marked + ")");
     }
 }

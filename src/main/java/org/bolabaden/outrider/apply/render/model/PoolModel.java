@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 @RegisterForReflection
 public record PoolModel(String name, boolean up, List<ServerModel> servers, boolean apart, boolean byLoad)
-        implements ModelPart {
+        implements DocumentedTemplateType {
     static final String ALL = "all";
     static final String SHARED = "shared";
     // With sticky sessions, a local server's weight is multiplied by this, so that it gets nearly all new clients. The

@@ -13,6 +13,6 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
  */
 @RegisterForReflection
 public record PreservedConfigModel(String settings, String defaults, boolean socket, boolean logs)
-        implements ModelPart {
+        implements DocumentedTemplateType {
     public static final PreservedConfigModel NOTHING = new PreservedConfigModel("", "", false, false);
 }

@@ -73,10 +73,10 @@ final class ProxyModelFactory {
         return (socket.startsWith("[") ? "ipv6@" : "ipv4@") + socket;
     }
 
-    static TraefikModel traefik(NodeSettings settings, TraefikRouters routers, Plan plan) {
+    static TraefikModel traefik(NodeSettings settings, TraefikRouterPlan routers, Plan plan) {
         Optional<TraefikVersion> version = settings.traefik().version().or(routers::version);
         NodeSettings.Traefik traefik = settings.traefik();
-        CatchAllReach catchAll = CatchAllReach.of(traefik, routers, plan);
+        CatchAllHostScope catchAll = CatchAllHostScope.of(traefik, routers, plan);
         return new TraefikModel(
                 traefik.httpEntryPoint().orElse(""),
                 traefik.httpsEntryPoint().orElse(""),
@@ -88,7 +88,7 @@ final class ProxyModelFactory {
                 CatchAllPriority.of(routers, plan),
                 routers.newRules(),
                 !settings.rights().useLoopback(),
-                TraefikRouters.OFFERED_MIDDLEWARES.stream()
+                TraefikRouterPlan.OFFERED_MIDDLEWARES.stream()
                         .filter(name -> !routers.takenNames().contains(name))
                         .toList(),
                 routers.forms().ofCatchAll(traefik),

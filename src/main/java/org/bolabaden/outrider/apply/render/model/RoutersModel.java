@@ -32,13 +32,13 @@ public record RoutersModel(
         List<String> middlewares,
         List<ServiceRouter> own,
         String tlsOptions,
-        @Nullable RateLayer layers,
-        @Nullable PathRefusal refusal,
+        @Nullable RateLimitRouterTree layers,
+        @Nullable ProtectedPathDenyRouters refusal,
         String twinEntryPoint,
         int directPriority,
-        RuleForm form,
-        RuleForm directForm)
-        implements ModelPart {
+        HostRuleStyle form,
+        HostRuleStyle directForm)
+        implements DocumentedTemplateType {
     public RoutersModel {
         middlewares = List.copyOf(middlewares);
     }
@@ -88,7 +88,7 @@ public record RoutersModel(
                 true,
                 true,
                 0,
-                TraefikRouters.OfService.ALONE.rule(hosts),
+                TraefikRouterPlan.OfService.ALONE.rule(hosts),
                 List.of(),
                 List.of(),
                 "",
@@ -96,7 +96,7 @@ public record RoutersModel(
                 null,
                 "",
                 0,
-                RuleForm.BY_NAME,
-                RuleForm.BY_NAME);
+                HostRuleStyle.BY_NAME,
+                HostRuleStyle.BY_NAME);
     }
 }

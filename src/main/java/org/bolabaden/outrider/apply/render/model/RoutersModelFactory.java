@@ -2,22 +2,22 @@ package org.bolabaden.outrider.apply.render.model;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
-import org.bolabaden.outrider.fleet.traefik.model.HostHidingRuleRewriter;
+import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 
 /** Makes the {@link RoutersModel} of a service. Pure. */
-record RoutersModelFactory(NodeSettings.Traefik settings, TraefikRouters routers, TraefikRules rules) {
+record RoutersModelFactory(NodeSettings.Traefik settings, TraefikRouterPlan routers, TraefikRules rules) {
     // Traefik before this release has no child routers, or loses the children of a router with several entry points.
     private static final TraefikVersion CHILD_ROUTERS = new TraefikVersion(3, 6, 2);
 
     RoutersModel of(Service service, SiteModel site, String directHost) {
-        if (service.section() == Section.TCP) {
+        if (service.section() == ServicesYamlSection.TCP) {
             return RoutersModel.alone(List.of());
         }
-        TraefikRouters.OfService planned = routers.of(service, settings);
+        TraefikRouterPlan.OfService planned = routers.of(service, settings);
         boolean open = isOpen(service, planned);
         boolean direct = planned.direct()
                 && !isGuardedByOthers(service, directHost)
@@ -25,7 +25,7 @@ record RoutersModelFactory(NodeSettings.Traefik settings, TraefikRouters routers
         List<ServiceRouter> own = open && (!site.claims().isEmpty() || rules.sharesAHost(service))
                 ? ServiceRouter.of(service, site, planned, rules, settings)
                 : List.of();
-        Optional<RateLayer> rate = RateLayer.of(service, own, planned, direct ? directHost : "");
+        Optional<RateLimitRouterTree> rate = RateLimitRouterTree.of(service, own, planned, direct ? directHost : "");
         return new RoutersModel(
                 open,
                 direct,
@@ -39,12 +39,12 @@ record RoutersModelFactory(NodeSettings.Traefik settings, TraefikRouters routers
                 refusal(service, planned).orElse(null),
                 routers.twins().getOrDefault(service.name(), ""),
                 directHost.isEmpty() ? 0 : routers.directPriority().applyAsInt(directHost),
-                form(service, planned, HostHidingRuleRewriter.in(rules.ofNames(service)), resolver(service, site)),
+                form(service, planned, HostToRegexpRewriter.in(rules.ofNames(service)), resolver(service, site)),
                 form(service, planned, List.of(directHost), settings.certificateResolver()));
     }
 
-    private RuleForm form(
-            Service service, TraefikRouters.OfService planned, List<String> hosts, Optional<String> resolver) {
+    private HostRuleStyle form(
+            Service service, TraefikRouterPlan.OfService planned, List<String> hosts, Optional<String> resolver) {
         String options = service.site().entrance().options().orElse(planned.tlsOptions());
         return routers.forms().ofService(hosts, options, settings, resolver);
     }
@@ -60,11 +60,11 @@ record RoutersModelFactory(NodeSettings.Traefik settings, TraefikRouters routers
      * Returns true if Traefik routers are written for the service's host names. A service with TLS options gets them
      * only if {@code traefik.https_entrypoint} is set, since the options would not apply otherwise.
      */
-    private boolean isOpen(Service service, TraefikRouters.OfService planned) {
+    private boolean isOpen(Service service, TraefikRouterPlan.OfService planned) {
         return planned.open()
                 && (service.site().entrance().options().isEmpty()
                         || settings.httpsEntryPoint().isPresent())
-                && (planned.patterns() != TraefikRouters.Patterns.REFUSED
+                && (planned.patterns() != TraefikRouterPlan.Patterns.REFUSED
                         || !rules.ofNames(service).isEmpty());
     }
 
@@ -85,12 +85,12 @@ record RoutersModelFactory(NodeSettings.Traefik settings, TraefikRouters routers
                 .isPresent();
     }
 
-    private Optional<PathRefusal> refusal(Service service, TraefikRouters.OfService planned) {
-        if (planned.priority() != TraefikRouters.ABOVE_LABELS) {
+    private Optional<ProtectedPathDenyRouters> refusal(Service service, TraefikRouterPlan.OfService planned) {
+        if (planned.priority() != TraefikRouterPlan.ABOVE_LABELS) {
             return Optional.empty();
         }
         return Optional.of(rules.ofGuardedPaths(service))
                 .filter(rule -> !rule.isEmpty())
-                .map(rule -> new PathRefusal(rule, routers.entryPoints(), routers.secureEntryPoints()));
+                .map(rule -> new ProtectedPathDenyRouters(rule, routers.entryPoints(), routers.secureEntryPoints()));
     }
 }

@@ -50,7 +50,7 @@ public record ServerModel(
         String serverName,
         String reason,
         boolean single)
-        implements ModelPart {
+        implements DocumentedTemplateType {
 
     private static final List<String> HANDED_OUT = List.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "fc00::/7");
 

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.render.model;
 import java.net.InetAddress;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
@@ -67,7 +67,7 @@ final class ServerModelFactory {
 
     /** Returns the models of a service's servers. */
     static List<ServerModel> servers(ServicePlan plan, boolean localFirst) {
-        return plan.servers().isEmpty() && plan.service().section() == Section.HTTP
+        return plan.servers().isEmpty() && plan.service().section() == ServicesYamlSection.HTTP
                 ? List.of(ServerModel.NONE)
                 : plan.servers().stream()
                         .map(server -> server(server, localFirst, plan.service().isAskedAfterBoot()))

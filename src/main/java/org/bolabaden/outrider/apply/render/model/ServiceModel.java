@@ -49,7 +49,7 @@ public record ServiceModel(
         String notBound,
         RoutersModel routers,
         SiteModel site)
-        implements ModelPart {
+        implements DocumentedTemplateType {
     // A visitor waits this long for a silent server before HAProxy tries another.
     private static final long USUAL_CONNECT_MILLIS = 500;
     private static final long LONGEST_CONNECT_MILLIS = 3_000;

@@ -32,13 +32,13 @@ public record ServiceRouter(
     static List<ServiceRouter> of(
             Service service,
             SiteModel site,
-            TraefikRouters.OfService planned,
+            TraefikRouterPlan.OfService planned,
             TraefikRules rules,
             NodeSettings.Traefik settings) {
         boolean two = settings.httpEntryPoint().isPresent()
                 && settings.httpsEntryPoint().isPresent();
         // Do not split a rate-limited router for buffering or caching: Traefik would allow each part the full rate.
-        // RateLayer makes that split in child routers, behind one shared limit.
+        // RateLimitRouterTree makes that split in child routers, behind one shared limit.
         boolean limited = service.site().access().rate().isPresent();
         return byHost(service, passed(site, planned), planned, rules).stream()
                 .flatMap(router -> limited ? Stream.of(router) : router.byRequest(service, planned))
@@ -47,11 +47,11 @@ public record ServiceRouter(
     }
 
     private static List<ServiceRouter> byHost(
-            Service service, List<String> passed, TraefikRouters.OfService planned, TraefikRules rules) {
+            Service service, List<String> passed, TraefikRouterPlan.OfService planned, TraefikRules rules) {
         String name = service.name().value();
         String names = rules.ofNames(service);
-        String patterns = planned.patterns() == TraefikRouters.Patterns.REFUSED ? "" : rules.ofPatterns(service);
-        if (planned.patterns() == TraefikRouters.Patterns.WITH_NAMES) {
+        String patterns = planned.patterns() == TraefikRouterPlan.Patterns.REFUSED ? "" : rules.ofPatterns(service);
+        if (planned.patterns() == TraefikRouterPlan.Patterns.WITH_NAMES) {
             return List.of(
                     new ServiceRouter(name, planned.rule(names + " || " + patterns), OF_PATTERNS, passed, false, true));
         }
@@ -76,7 +76,7 @@ public record ServiceRouter(
      * Splits this router so that only possibly oversized requests pass the buffering middleware, and only static files
      * the cache middleware. Returns it alone if the service needs neither.
      */
-    Stream<ServiceRouter> byRequest(Service service, TraefikRouters.OfService planned) {
+    Stream<ServiceRouter> byRequest(Service service, TraefikRouterPlan.OfService planned) {
         return bySize(service)
                 .flatMap(router -> service.cache().isPresent() && planned.cached()
                         ? router.split(":static", STATIC, router.middlewares, service.name() + ":cache")
@@ -92,7 +92,7 @@ public record ServiceRouter(
      * Returns the middlewares that the service's requests pass. HTTP/2 gets no retry, which loses answers in Traefik
      * 3.6.
      */
-    private static List<String> passed(SiteModel site, TraefikRouters.OfService planned) {
+    private static List<String> passed(SiteModel site, TraefikRouterPlan.OfService planned) {
         return Stream.of(
                         planned.middlewares().stream(),
                         site.traefik().middlewares().stream().map(SiteModel.Middleware::name),
@@ -106,10 +106,10 @@ public record ServiceRouter(
                 .access()
                 .largestBody()
                 .map(bytes -> split(
-                        TraefikSite.SIZED,
+                        TraefikSiteMiddlewares.SIZED,
                         TraefikRules.longerThan(bytes),
                         middlewares.stream()
-                                .filter(one -> !one.endsWith(TraefikSite.SIZED))
+                                .filter(one -> !one.endsWith(TraefikSiteMiddlewares.SIZED))
                                 .toList()))
                 .orElseGet(() -> Stream.of(this));
     }

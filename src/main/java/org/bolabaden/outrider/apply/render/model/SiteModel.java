@@ -4,13 +4,13 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.HostClaim;
+import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
-import org.bolabaden.outrider.config.registry.WireProtocol;
+import org.bolabaden.outrider.config.registry.BackendProtocol;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.support.files.Quoting;
+import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
 
 /**
  * A service's {@link Site} as templates see it. It holds whole lines that are quoted already, so a user's template gets
@@ -84,7 +84,7 @@ public record SiteModel(
          * {@code -m reg} with a regular expression for a wildcard.
          */
         public String match() {
-            return wild() ? "-m reg " + Quoting.haproxy(pattern().regex()) : "-m str " + host;
+            return wild() ? "-m reg " + ProxyConfigQuoting.haproxy(pattern().regex()) : "-m str " + host;
         }
     }
 
@@ -142,7 +142,7 @@ public record SiteModel(
     static SiteModel of(Service service, NodeSettings settings, Map<Path, BasicAuthFile> logins) {
         Site site = service.site();
         if (site.equals(Site.PLAIN)
-                && service.wire().equals(WireProtocol.PLAIN)
+                && service.wire().equals(BackendProtocol.PLAIN)
                 && service.aliases().stream().noneMatch(alias -> alias.contains("*"))) {
             return PLAIN;
         }
@@ -151,15 +151,15 @@ public record SiteModel(
                 ? "outrider_" + Integer.toHexString(service.name().value().hashCode())
                 : "";
         return new SiteModel(
-                HostClaim.of(service).stream()
+                HostPathRoute.of(service).stream()
                         .map(claim -> new Claim(claim.host().text(), claim.path(), claim.isGuarded()))
                         .toList(),
                 cookie,
                 site.entrance().plain(),
                 service.wire().http2(),
                 service.wire().verified(),
-                HaproxySite.of(service, users, cookie),
-                TraefikSite.of(service, users, settings.traefik()),
+                HaproxySiteRules.of(service, users, cookie),
+                TraefikSiteMiddlewares.of(service, users, settings.traefik()),
                 Secrets.of(site, users));
     }
 

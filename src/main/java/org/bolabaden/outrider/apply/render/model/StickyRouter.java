@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.render.model;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 
@@ -27,7 +27,7 @@ public record StickyRouter(int priority, String ownCookie, String to) {
             NodeForwardingConfig.Listener listener,
             Service service,
             DiscoveredRoute route,
-            EntryPointForwarding variant) {
+            RouteForwardingPlan variant) {
         if (!isNeeded(route, variant) || variant.above().isEmpty()) {
             return NONE;
         }
@@ -47,10 +47,10 @@ public record StickyRouter(int priority, String ownCookie, String to) {
     }
 
     /** Returns true if the route is sticky, and twins on other nodes may have sessions. */
-    static boolean isNeeded(DiscoveredRoute route, EntryPointForwarding variant) {
+    static boolean isNeeded(DiscoveredRoute route, RouteForwardingPlan variant) {
         return route.sticky()
                 && !route.copies().takesTurns()
-                && variant.hopKind() == EntryPointForwarding.HopKind.PROXY_POOL;
+                && variant.hopKind() == RouteForwardingPlan.HopKind.PROXY_POOL;
     }
 
     /** Describes the router without {@link #to}, which contains the secret key of the PROXY hop. */

@@ -36,10 +36,10 @@ public record TemplateModel(
         TraefikModel traefik,
         List<ServiceModel> http,
         List<ServiceModel> tcp,
-        List<EdgeRouter> edgeRouters,
+        List<PeerForwardingRouter> edgeRouters,
         HopModel hop,
         MaintenanceModel maintenance)
-        implements ModelPart {
+        implements DocumentedTemplateType {
 
     public TemplateModel {
         http = List.copyOf(http);
@@ -87,8 +87,8 @@ public record TemplateModel(
     }
 
     /** The site settings of all services together. */
-    public AllSites sites() {
-        return new AllSites(http, tcp);
+    public CombinedSiteSettings sites() {
+        return new CombinedSiteSettings(http, tcp);
     }
 
     /** Returns the model with this machine's support for IPv6, and with what is kept from the previous file. */

@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.checks.StatusRanges;
+import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
@@ -27,13 +27,13 @@ import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
-import org.bolabaden.outrider.support.observe.MemoizedResults;
+import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 import org.bolabaden.outrider.support.observe.Version;
 
 /** Makes the templates' {@link TemplateModel} of a plan. */
 public final class TemplateModelBuilder {
     private final NodeSettings settings;
-    private final TraefikRouters routers;
+    private final TraefikRouterPlan routers;
     private final Set<String> claimedHosts = new HashSet<>();
 
     private final TraefikRules rules;
@@ -42,15 +42,15 @@ public final class TemplateModelBuilder {
 
     /** The models of the services in the last plan. */
     private record LastServices(
-            MemoizedResults<ServiceName, SiteModel> sites, MemoizedResults<ServiceName, ServiceModel> models) {
+            KeyedMemoizer<ServiceName, SiteModel> sites, KeyedMemoizer<ServiceName, ServiceModel> models) {
         LastServices() {
-            this(new MemoizedResults<>(), new MemoizedResults<>());
+            this(new KeyedMemoizer<>(), new KeyedMemoizer<>());
         }
     }
 
     private TemplateModelBuilder(
             NodeSettings settings,
-            TraefikRouters routers,
+            TraefikRouterPlan routers,
             TraefikRules rules,
             Map<Path, BasicAuthFile> logins,
             LastServices last) {
@@ -68,11 +68,11 @@ public final class TemplateModelBuilder {
      * call every public method of the model.
      */
     public static TemplateModel structureOf(TemplateModel model) {
-        return structureOf(model, new MemoizedResults<>());
+        return structureOf(model, new KeyedMemoizer<>());
     }
 
     /** Returns the same, with the objects of the last call for the services that have not changed. */
-    public static TemplateModel structureOf(TemplateModel model, MemoizedResults<String, ServiceModel> last) {
+    public static TemplateModel structureOf(TemplateModel model, KeyedMemoizer<String, ServiceModel> last) {
         last.begin(List.of());
         return model.structure(service -> last.of(service.name(), service, service::structure));
     }
@@ -99,7 +99,7 @@ public final class TemplateModelBuilder {
             NodeSettings settings, String registryVersion, Plan plan, LocalTraefikModel traefik, Kept kept) {
         List<Service> services =
                 plan.services().values().stream().map(ServicePlan::service).toList();
-        TraefikRouters routers = traefik.routers(settings, registryVersion, services);
+        TraefikRouterPlan routers = traefik.routers(settings, registryVersion, services);
         Optional<Template> first = settings.templates().stream()
                 .filter(template -> ProxyKind.of(template) == ProxyKind.HAPROXY)
                 .findFirst();
@@ -135,7 +135,7 @@ public final class TemplateModelBuilder {
      */
     public static TemplateModel of(
             String version, String registryVersion, NodeSettings settings, Plan plan, boolean global) {
-        return of(version, registryVersion, settings, plan, global, TraefikRouters.ALONE);
+        return of(version, registryVersion, settings, plan, global, TraefikRouterPlan.ALONE);
     }
 
     /**
@@ -149,7 +149,7 @@ public final class TemplateModelBuilder {
             NodeSettings settings,
             Plan plan,
             boolean global,
-            TraefikRouters routers) {
+            TraefikRouterPlan routers) {
         return of(version, registryVersion, settings, plan, global, routers, Map.of(), new LastServices());
     }
 
@@ -159,7 +159,7 @@ public final class TemplateModelBuilder {
             NodeSettings settings,
             Plan plan,
             boolean global,
-            TraefikRouters routers,
+            TraefikRouterPlan routers,
             Map<Path, BasicAuthFile> logins,
             LastServices last) {
         TemplateModelBuilder models = new TemplateModelBuilder(
@@ -173,10 +173,10 @@ public final class TemplateModelBuilder {
         plan.services().values().forEach(service -> models.claimedHosts.addAll(hosts(service.service())));
         List<ServiceModel> http = new ArrayList<>();
         List<ServiceModel> tcp = new ArrayList<>();
-        List<EdgeRouter> edges = EdgeRouters.of(plan, settings.traefik(), routers);
+        List<PeerForwardingRouter> edges = PeerForwardingRouterFactory.of(plan, settings.traefik(), routers);
         for (ServicePlan service : plan.services().values()) {
             if (service.service().route().isEmpty()) {
-                (service.service().section() == Section.HTTP ? http : tcp).add(models.service(service));
+                (service.service().section() == ServicesYamlSection.HTTP ? http : tcp).add(models.service(service));
             }
         }
         return new TemplateModel(
@@ -193,7 +193,7 @@ public final class TemplateModelBuilder {
     }
 
     private static List<String> hosts(Service service) {
-        return service.section() == Section.TCP
+        return service.section() == ServicesYamlSection.TCP
                 ? List.of()
                 : service.hosts().stream()
                         .filter(host -> !host.isWild())
@@ -205,7 +205,7 @@ public final class TemplateModelBuilder {
         Service service = plan.service();
         String directHost = service.hasLocal()
                         && !service.isExclusive()
-                        && service.section() == Section.HTTP
+                        && service.section() == ServicesYamlSection.HTTP
                         && mayBeAskedDirectly(service)
                 ? directHost(service)
                 : "";
@@ -277,7 +277,7 @@ public final class TemplateModelBuilder {
      * port.
      */
     private static String unbound(Service service) {
-        if (service.section() == Section.HTTP || service.ownBinds().isEmpty()) {
+        if (service.section() == ServicesYamlSection.HTTP || service.ownBinds().isEmpty()) {
             return "";
         }
         Endpoint own = service.ownBinds().getFirst().endpoint();
@@ -318,7 +318,7 @@ public final class TemplateModelBuilder {
                                 .orElse(service.name().value()),
                         http.expect().status().toString(),
                         http.expect().body().orElse(""),
-                        http.expect().status().equals(StatusRanges.ANY_ANSWER)
+                        http.expect().status().equals(HttpStatusRanges.ANY_ANSWER)
                                 && !plan.options().unusualAnswer(),
                         interval,
                         timeout,

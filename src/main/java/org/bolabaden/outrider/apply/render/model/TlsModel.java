@@ -8,4 +8,4 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
  * @param ca a PEM file; empty for the system's authorities
  */
 @RegisterForReflection
-public record TlsModel(String ca) implements ModelPart {}
+public record TlsModel(String ca) implements DocumentedTemplateType {}

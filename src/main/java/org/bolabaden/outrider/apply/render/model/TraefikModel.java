@@ -35,4 +35,4 @@ public record TraefikModel(
         List<String> offered,
         String catchAllHost,
         String catchAllExcept)
-        implements ModelPart {}
+        implements DocumentedTemplateType {}

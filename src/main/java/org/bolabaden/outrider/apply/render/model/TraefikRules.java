@@ -6,11 +6,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.HostClaim;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.HostPathRoute;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.support.files.Quoting;
+import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
 
 /**
  * Builds the rules of Traefik's routers for services that share hosts. Pure.
@@ -24,23 +24,23 @@ public final class TraefikRules {
     private static final String SLASH = "(/|%2f)";
     private static final String DOTS = "PathRegexp(`(?i)" + SLASH + "[.]{1,2}(/|%2f|;|$)`)";
 
-    private final Map<HostPattern, List<HostClaim>> withPaths = new HashMap<>();
+    private final Map<HostPattern, List<HostPathRoute>> withPaths = new HashMap<>();
     /**
      * The claims whose requests a wildcard's router must not take, although priorities alone would not prevent it. The
      * wildcard's rule excludes those that it overlaps. Every other claim has a router of a higher priority.
      */
-    private final List<HostClaim> beforePatterns = new ArrayList<>();
+    private final List<HostPathRoute> beforePatterns = new ArrayList<>();
 
     /** Indexes the hosts and paths that the HTTP services serve, leaving out discovered services. */
     public TraefikRules(Collection<Service> services) {
         for (Service service : services) {
-            if (service.section() == Section.HTTP && service.route().isEmpty()) {
-                HostClaim.of(service).forEach(this::index);
+            if (service.section() == ServicesYamlSection.HTTP && service.route().isEmpty()) {
+                HostPathRoute.of(service).forEach(this::index);
             }
         }
     }
 
-    private void index(HostClaim claim) {
+    private void index(HostPathRoute claim) {
         if (!claim.path().isEmpty()) {
             withPaths.computeIfAbsent(claim.host(), none -> new ArrayList<>()).add(claim);
         }
@@ -82,14 +82,14 @@ public final class TraefikRules {
      * host name.
      */
     String ofGuardedPaths(Service service) {
-        return HostClaim.of(service).stream()
+        return HostPathRoute.of(service).stream()
                 .filter(claim -> !claim.host().isWild() && !claim.path().isEmpty())
                 .map(claim -> "(" + like(claim.host()) + " && (" + DOTS + " || (" + spellings(claim.path())
                         + withoutCloser(claim) + ")))")
                 .collect(Collectors.joining(" || "));
     }
 
-    private String withoutCloser(HostClaim claim) {
+    private String withoutCloser(HostPathRoute claim) {
         return withPaths.getOrDefault(claim.host(), List.of()).stream()
                 .filter(other -> isBefore(other, claim))
                 .map(other -> " && !(" + below(other.path()) + ")")
@@ -97,14 +97,14 @@ public final class TraefikRules {
     }
 
     private String rule(Service service, boolean wild) {
-        return HostClaim.of(service).stream()
+        return HostPathRoute.of(service).stream()
                 .filter(claim -> claim.host().isWild() == wild)
                 .map(this::alone)
                 .collect(Collectors.joining(" || "));
     }
 
-    private String alone(HostClaim claim) {
-        List<HostClaim> others =
+    private String alone(HostPathRoute claim) {
+        List<HostPathRoute> others =
                 claim.host().isWild() ? beforePatterns : withPaths.getOrDefault(claim.host(), List.of());
         String rule = text(claim)
                 + others.stream()
@@ -114,14 +114,14 @@ public final class TraefikRules {
         return rule.contains("&&") ? "(" + rule + " && !" + DOTS + ")" : rule;
     }
 
-    private static boolean isBefore(HostClaim other, HostClaim claim) {
+    private static boolean isBefore(HostPathRoute other, HostPathRoute claim) {
         return !other.service().name().equals(claim.service().name())
-                && HostClaim.CLOSEST_FIRST.compare(other, claim) < 0
+                && HostPathRoute.CLOSEST_FIRST.compare(other, claim) < 0
                 && (claim.covers(other.path()) || other.covers(claim.path()))
                 && claim.host().overlaps(other.host());
     }
 
-    private static String text(HostClaim claim) {
+    private static String text(HostPathRoute claim) {
         String host = claim.host().isWild()
                 ? like(claim.host())
                 : "Host(`" + claim.host().text() + "`)";
@@ -132,7 +132,7 @@ public final class TraefikRules {
      * Returns a Traefik rule for the requests to {@code host} that belong to the host and path of {@code other}. A
      * guarded path is matched in every spelling that a backend may read as that path.
      */
-    private static String taken(HostClaim other, HostPattern host) {
+    private static String taken(HostPathRoute other, HostPattern host) {
         if (other.path().isEmpty()) {
             return like(other.host());
         }
@@ -142,8 +142,8 @@ public final class TraefikRules {
 
     private static String spellings(String path) {
         return "PathRegexp(`(?i)^"
-                + Quoting.regex(HostClaim.stem(path)).replace("/", "(/|%2f|;[^/]*)+")
-                + (HostClaim.isExact(path) ? "(/|%2f|;[^/]*)*$`)" : "(/|%2f|;|$)`)");
+                + ProxyConfigQuoting.regex(HostPathRoute.stem(path)).replace("/", "(/|%2f|;[^/]*)+")
+                + (HostPathRoute.isExact(path) ? "(/|%2f|;[^/]*)*$`)" : "(/|%2f|;|$)`)");
     }
 
     /**
@@ -155,8 +155,8 @@ public final class TraefikRules {
     }
 
     private static String below(String path) {
-        if (HostClaim.isExact(path)) {
-            String stem = HostClaim.stem(path);
+        if (HostPathRoute.isExact(path)) {
+            String stem = HostPathRoute.stem(path);
             return (stem.isEmpty() ? "" : "Path(`" + stem + "`) || ") + "Path(`" + stem + "/`)";
         }
         return "Path(`" + path + "`) || PathPrefix(`" + path + "/`)";

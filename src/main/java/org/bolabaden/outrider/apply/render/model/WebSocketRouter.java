@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.render.model;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 
@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 public record WebSocketRouter(int priority, String url, String to) {
     static final WebSocketRouter NONE = new WebSocketRouter(0, "", "");
 
-    static WebSocketRouter of(NodeForwardingConfig forwarding, Service service, EntryPointForwarding variant) {
+    static WebSocketRouter of(NodeForwardingConfig forwarding, Service service, RouteForwardingPlan variant) {
         return forwarding
                 .listener()
                 .filter(listener -> service.copies().standsIn() && listener.leadsBack(variant))

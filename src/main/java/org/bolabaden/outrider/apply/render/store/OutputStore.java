@@ -32,7 +32,7 @@ public final class OutputStore {
     private final Path directory;
     private final EventSink events;
     private final InstantSource clock;
-    private final Map<Path, OutputRecord> unsaved = new HashMap<>();
+    private final Map<Path, RenderedFileState> unsaved = new HashMap<>();
     private boolean refused;
     private boolean refusedInRound;
     private boolean savedInRound;
@@ -77,19 +77,19 @@ public final class OutputStore {
      * Returns what Outrider remembers about a rendered file: what it last wrote, what the proxy has loaded, and earlier
      * versions.
      */
-    public OutputRecord record(Path output) {
-        OutputRecord mine = unsaved.get(output);
+    public RenderedFileState record(Path output) {
+        RenderedFileState mine = unsaved.get(output);
         if (mine != null) {
             return mine;
         }
         Path home = home(output);
         try {
-            return OutputRecordCodec.read(home.resolve("record.json"));
+            return RenderedFileStateCodec.read(home.resolve("record.json"));
         } catch (NoSuchFileException first) {
-            return OutputRecord.NONE.history(OutputRecordCodec.historyWithout(home));
+            return RenderedFileState.NONE.history(RenderedFileStateCodec.historyWithout(home));
         } catch (IOException unreadable) {
             refuse("state_unreadable", home.resolve("record.json"), unreadable);
-            return OutputRecord.NONE.history(OutputRecordCodec.historyWithout(home));
+            return RenderedFileState.NONE.history(RenderedFileStateCodec.historyWithout(home));
         }
     }
 
@@ -106,11 +106,11 @@ public final class OutputStore {
      * Saves what Outrider remembers about a rendered file, so that it can tell its own content from a user's edit after
      * a restart. If the write fails, the record is kept in memory.
      */
-    public void save(Path output, OutputRecord record) {
+    public void save(Path output, RenderedFileState record) {
         Path home = home(output);
         try {
             makeHome(home);
-            OutputRecordCodec.write(home.resolve("record.json"), output, record);
+            RenderedFileStateCodec.write(home.resolve("record.json"), output, record);
             unsaved.remove(output);
             savedInRound = true;
         } catch (IOException full) {
@@ -133,7 +133,7 @@ public final class OutputStore {
     }
 
     /** Adds a text that Outrider wrote to the output's history. The caller must save the returned record. */
-    public OutputRecord keep(OutputRecord record, RenderedOutput ours) {
+    public RenderedFileState keep(RenderedFileState record, RenderedOutput ours) {
         FileContent content = FileContent.of(ours.text());
         return keep(
                 ours.output(),
@@ -148,13 +148,13 @@ public final class OutputStore {
     }
 
     /** Adds a content that Outrider did not write to the output's history. The caller must save the returned record. */
-    public OutputRecord keep(OutputRecord record, Path output, FileContent foreign) {
+    public RenderedFileState keep(RenderedFileState record, Path output, FileContent foreign) {
         OutputHistory next =
                 OutputHistory.foreign(record.history(), foreign.fingerprint(), clock.instant(), extension(output));
         return keep(output, record, foreign, next);
     }
 
-    private OutputRecord keep(Path output, OutputRecord record, FileContent content, OutputHistory next) {
+    private RenderedFileState keep(Path output, RenderedFileState record, FileContent content, OutputHistory next) {
         if (!next.fresh()) {
             return record;
         }
@@ -176,14 +176,14 @@ public final class OutputStore {
     }
 
     /** Returns the path of a content's copy in the history; empty if none could be kept. */
-    public Optional<Path> copy(Path output, OutputRecord record, FileContent content) {
+    public Optional<Path> copy(Path output, RenderedFileState record, FileContent content) {
         return OutputHistory.newest(
                         record.history(), entry -> entry.fingerprint().equals(content.fingerprint()))
                 .map(entry -> home(output).resolve(entry.file()));
     }
 
     /** Returns the newest matching entry of the history whose file is still readable and unchanged. */
-    public Optional<Kept> newest(Path output, OutputRecord record, Predicate<HistoryEntry> which) {
+    public Optional<Kept> newest(Path output, RenderedFileState record, Predicate<HistoryEntry> which) {
         for (HistoryEntry entry : record.history().reversed()) {
             if (which.test(entry)) {
                 try {

@@ -40,7 +40,7 @@ public record RenderedOutput(Template template, String text, String fingerprint,
         };
     }
 
-    public boolean liveIn(OutputRecord record) {
+    public boolean liveIn(RenderedFileState record) {
         return record.live().equals(Optional.of(mark()));
     }
 }

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.apply.render.check.Candidate;
-import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 
@@ -28,7 +28,7 @@ import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
  * <p>The user's own templates that have a {@code validate} command are left to that command; their definitions count
  * for the other files.
  */
-public final class DynamicConfigurationCheck implements OutputCheck {
+public final class DynamicConfigurationCheck implements RenderedConfigCheck {
     private static final Set<ConfigElementKind> UNIQUE = Set.of(
             ConfigElementKind.HTTP_ROUTER,
             ConfigElementKind.HTTP_SERVICE,
@@ -66,8 +66,8 @@ public final class DynamicConfigurationCheck implements OutputCheck {
     }
 
     @Override
-    public List<String> problems(List<Candidate> candidates) {
-        List<Candidate> ours = candidates.stream()
+    public List<String> problems(List<CandidateConfigFile> candidates) {
+        List<CandidateConfigFile> ours = candidates.stream()
                 .filter(candidate -> candidate.proxy() == ProxyKind.TRAEFIK)
                 .toList();
         return ours.size() == 1 && ours.getFirst().template().isBuiltin()
@@ -79,14 +79,14 @@ public final class DynamicConfigurationCheck implements OutputCheck {
      * Checks only the part that changed since the last text that passed. If that part has a problem, the whole file is
      * checked and reported.
      */
-    private List<String> ofBuiltIn(Candidate candidate) {
+    private List<String> ofBuiltIn(CandidateConfigFile candidate) {
         Path output = place(candidate);
         Surroundings now = new Surroundings(
                 output, dialect.get(), named.get(), ProviderDirectory.of(output, List.of(), Set.of(output)));
         Optional<ProviderDirectory> siblings = Optional.of(now.siblings());
         boolean stillRight = passed.filter(before -> before.surroundings().equals(now))
                 .flatMap(before -> ChangedServicesExtractor.of(before.text(), candidate.text()))
-                .filter(part -> ofAll(List.of(new Candidate(candidate.template(), candidate.file(), part)), siblings)
+                .filter(part -> ofAll(List.of(new CandidateConfigFile(candidate.template(), candidate.file(), part)), siblings)
                         .isEmpty())
                 .isPresent();
         List<String> problems = stillRight ? List.of() : ofAll(List.of(candidate), siblings);
@@ -97,10 +97,10 @@ public final class DynamicConfigurationCheck implements OutputCheck {
     }
 
     /** Checks the candidates, and reads the files beside them unless the caller has done so. */
-    private List<String> ofAll(List<Candidate> ours, Optional<ProviderDirectory> alreadyRead) {
+    private List<String> ofAll(List<CandidateConfigFile> ours, Optional<ProviderDirectory> alreadyRead) {
         Map<Path, FileFindings> findings = new LinkedHashMap<>();
         List<DynamicConfigFile> readable = new ArrayList<>();
-        for (Candidate candidate : ours) {
+        for (CandidateConfigFile candidate : ours) {
             Path output = place(candidate);
             FileFindings own = new FileFindings(candidate.template().output());
             findings.put(output, own);
@@ -125,7 +125,7 @@ public final class DynamicConfigurationCheck implements OutputCheck {
     }
 
     /**
-     * Checks a {@code RouterFile}. Its names are Outrider's own and it refers to no other file, so it is read alone. Its maker has
+     * Checks an {@code AuxiliaryRouterFile}. Its names are Outrider's own and it refers to no other file, so it is read alone. Its maker has
      * chosen the rule syntax of the running Traefik, so either syntax passes.
      */
     public static List<String> problemsOfOwn(Path file, String text) {
@@ -151,7 +151,7 @@ public final class DynamicConfigurationCheck implements OutputCheck {
 
     @Override
     public List<String> lost(String before, String after) {
-        if (OutputCheck.isOurs(before)) {
+        if (RenderedConfigCheck.isOurs(before)) {
             return List.of();
         }
         Set<String> lost = names(before);
@@ -177,12 +177,12 @@ public final class DynamicConfigurationCheck implements OutputCheck {
         return names;
     }
 
-    private static boolean judgedByCommand(Candidate candidate) {
+    private static boolean judgedByCommand(CandidateConfigFile candidate) {
         return !candidate.template().isBuiltin()
                 && !candidate.template().validate().isEmpty();
     }
 
-    private static Path place(Candidate candidate) {
+    private static Path place(CandidateConfigFile candidate) {
         return candidate.template().output().toAbsolutePath().normalize();
     }
 

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.bolabaden.outrider.apply.traefik.check.YamlValue.Scalar;
 import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
-import org.bolabaden.outrider.fleet.traefik.model.GoRegex;
+import org.bolabaden.outrider.fleet.traefik.model.GoRegexValidator;
 
 /** Checks the references and values of an HTTP middleware. */
 record MiddlewareCheck(UndefinedReferenceCheck references, FileFindings findings) {
@@ -41,7 +41,7 @@ record MiddlewareCheck(UndefinedReferenceCheck references, FileFindings findings
     }
 
     private void regex(String what, Scalar regex) {
-        GoRegex.fault(regex.text())
+        GoRegexValidator.fault(regex.text())
                 .ifPresent(fault -> findings.add(
                         regex.line(), what + ": the regular expression " + regex.expression() + " is wrong: " + fault));
     }

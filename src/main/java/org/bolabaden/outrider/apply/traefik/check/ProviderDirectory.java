@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
-import org.bolabaden.outrider.fleet.traefik.ProviderFiles;
+import org.bolabaden.outrider.fleet.traefik.DynamicConfigFileReader;
 import org.bolabaden.outrider.support.files.FileContent;
 
 /**
@@ -56,8 +56,8 @@ record ProviderDirectory(List<DynamicConfigFile> files, boolean complete) {
     /** Returns the files that Traefik reads in a directory, sorted. */
     private static List<Path> files(Path directory) throws IOException {
         try (Stream<Path> paths =
-                Files.exists(directory) ? Files.walk(directory, ProviderFiles.DEEPEST) : Stream.empty()) {
-            return paths.filter(ProviderFiles::isProvided)
+                Files.exists(directory) ? Files.walk(directory, DynamicConfigFileReader.DEEPEST) : Stream.empty()) {
+            return paths.filter(DynamicConfigFileReader::isProvided)
                     .filter(Files::isRegularFile)
                     .sorted()
                     .toList();

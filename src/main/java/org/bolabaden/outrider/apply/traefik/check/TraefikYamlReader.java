@@ -9,7 +9,7 @@ import org.bolabaden.outrider.apply.traefik.check.YamlValue.Items;
 import org.bolabaden.outrider.apply.traefik.check.YamlValue.Nothing;
 import org.bolabaden.outrider.apply.traefik.check.YamlValue.Scalar;
 import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
-import org.bolabaden.outrider.config.registry.yaml.ParserMessages;
+import org.bolabaden.outrider.config.registry.yaml.ParserMessageRedactor;
 import org.bolabaden.outrider.config.registry.yaml.YamlComposer;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
@@ -39,9 +39,9 @@ record TraefikYamlReader(FileFindings findings) implements YamlComposer.Builder<
         } catch (YamlComposer.RefusedException refused) {
             findings.add(line(refused), refused.getProblem());
         } catch (MarkedYamlEngineException malformed) {
-            findings.add(line(malformed), "not valid YAML: " + ParserMessages.of(malformed.getProblem()));
+            findings.add(line(malformed), "not valid YAML: " + ParserMessageRedactor.of(malformed.getProblem()));
         } catch (YamlEngineException malformed) {
-            findings.add(1, "not valid YAML: " + ParserMessages.of(String.valueOf(malformed.getMessage())));
+            findings.add(1, "not valid YAML: " + ParserMessageRedactor.of(String.valueOf(malformed.getMessage())));
         }
         return Optional.empty();
     }

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
-import org.bolabaden.outrider.support.observe.RuleRedactor;
+import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 
 /** A value of a YAML file with its line number. Aliases and merge keys are already resolved. */
 sealed interface YamlValue {
@@ -34,7 +34,7 @@ sealed interface YamlValue {
 
         /** Returns a rule or a regular expression for a message, which has to quote it to be understood. */
         String expression() {
-            return "'" + PrintableText.line(ProgramOutputRedactor.ofAny().shown(RuleRedactor.of(text)), LONGEST_SHOWN)
+            return "'" + PrintableText.line(ProgramOutputRedactor.ofAny().shown(TraefikRuleRedactor.of(text)), LONGEST_SHOWN)
                     + "'";
         }
     }

@@ -9,11 +9,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.cfg.CheckDraft;
+import org.bolabaden.outrider.apply.haproxy.cfg.ConvertedHealthCheckBuilder;
 import org.bolabaden.outrider.config.registry.values.Weight;
 
 /** A service for services.yaml while the import builds it from the user's files. */
-public final class ServiceDraft implements ImportResult, CheckDraft {
+public final class ServiceDraft implements ImportResult, ConvertedHealthCheckBuilder {
     /** An allow with this range alone lets no client in. */
     public static final String NO_CLIENT = "0.0.0.0/32";
 
@@ -24,7 +24,7 @@ public final class ServiceDraft implements ImportResult, CheckDraft {
     /** The comments on the original's settings that the service lacks or changes. */
     public final Set<String> notes = new LinkedHashSet<>();
 
-    public final RuleHosts reach;
+    public final RuleHostsAndPaths reach;
     /** The name of a tcp service; empty for an http service, which is named after its host. */
     public final String name;
 
@@ -37,7 +37,7 @@ public final class ServiceDraft implements ImportResult, CheckDraft {
     private final String from;
     private boolean closed;
 
-    public ServiceDraft(String from, String name, RuleHosts reach) {
+    public ServiceDraft(String from, String name, RuleHostsAndPaths reach) {
         this.from = from;
         this.name = name.replaceAll("[^A-Za-z0-9._-]", "-");
         this.reach = reach;
@@ -48,7 +48,7 @@ public final class ServiceDraft implements ImportResult, CheckDraft {
      * merge in by {@link #adopt}.
      */
     public static ServiceDraft part() {
-        return new ServiceDraft("", "", new RuleHosts(List.of("*"), List.of()));
+        return new ServiceDraft("", "", new RuleHostsAndPaths(List.of("*"), List.of()));
     }
 
     public void adopt(ServiceDraft part) {
@@ -105,7 +105,7 @@ public final class ServiceDraft implements ImportResult, CheckDraft {
 
     /** Sets a header. If its value may be a secret, only a note is added, so that the value is not printed. */
     public void header(String key, String header, String value) {
-        if (!value.isEmpty() && CheckDraft.maybeSecret(header)) {
+        if (!value.isEmpty() && ConvertedHealthCheckBuilder.maybeSecret(header)) {
             notes.add("add " + header + " to " + key + " by hand: its value may be a secret, so it was not copied");
         } else {
             mapping(key).put(header, value);

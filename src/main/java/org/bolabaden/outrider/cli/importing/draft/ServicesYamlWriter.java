@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.HostClaim;
+import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.load.RegistryTextValidator;
@@ -58,7 +58,7 @@ public final class ServicesYamlWriter {
             names.add(name.toLowerCase(Locale.ROOT));
             service.port().ifPresent(ports::add);
             String port = service.port().isPresent() ? ":" + service.port().getAsInt() : "";
-            HostClaim.of(service).forEach(claim -> places.put(claim.host().text() + port + claim.path(), name));
+            HostPathRoute.of(service).forEach(claim -> places.put(claim.host().text() + port + claim.path(), name));
             if (service.hosts().isEmpty()) {
                 places.put("*" + port, name);
             }
@@ -89,7 +89,7 @@ public final class ServicesYamlWriter {
     }
 
     private void add(ImportResult.ByPort found) {
-        ServiceDraft draft = new ServiceDraft(found.from(), found.name(), new RuleHosts(List.of("*"), List.of()));
+        ServiceDraft draft = new ServiceDraft(found.from(), found.name(), new RuleHostsAndPaths(List.of("*"), List.of()));
         draft.backend(found.backend());
         found.closedBy().forEach(draft::close);
         if (names.contains(found.name().toLowerCase(Locale.ROOT))) {

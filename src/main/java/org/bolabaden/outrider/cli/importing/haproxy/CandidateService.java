@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
-import org.bolabaden.outrider.cli.importing.draft.RuleHosts;
+import org.bolabaden.outrider.cli.importing.draft.RuleHostsAndPaths;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
 
 /**
@@ -62,7 +62,7 @@ record CandidateService(String host, String path, RequestSimulationResult meant,
     }
 
     /** Builds the service for services.yaml, for one host and path or for several that HAProxy treats alike. */
-    ServiceDraft draft(String file, HaproxyListener listener, RuleHosts reach) {
+    ServiceDraft draft(String file, HaproxyListener listener, RuleHostsAndPaths reach) {
         ProxySection frontend = listener.frontend().section();
         String name = fate.isServed() ? fate.backend() : frontend.name();
         int line = fate.line().map(Line::number).orElse(frontend.number());

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult;
-import org.bolabaden.outrider.cli.importing.draft.RuleHosts;
+import org.bolabaden.outrider.cli.importing.draft.RuleHostsAndPaths;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
 
 /**
@@ -32,16 +32,16 @@ final class FrontendConverter {
     private static final int SAMPLES_OF_A_PATH = 4;
 
     private final String file;
-    private final FrontendPorts entrance;
+    private final FrontendPortGroup entrance;
     private final Map<List<String>, CandidateService> services = new LinkedHashMap<>();
     private final Set<String> unserved = new LinkedHashSet<>();
 
-    private FrontendConverter(String file, FrontendPorts entrance) {
+    private FrontendConverter(String file, FrontendPortGroup entrance) {
         this.file = file;
         this.entrance = entrance;
     }
 
-    static List<ImportResult> of(String file, FrontendPorts entrance) {
+    static List<ImportResult> of(String file, FrontendPortGroup entrance) {
         FrontendConverter made = new FrontendConverter(file, entrance);
         List<Acl.Host> hostTests = entrance.tests(Acl.Host.class).distinct().toList();
         List<Acl.Path> pathTests = entrance.tests(Acl.Path.class).distinct().toList();
@@ -109,7 +109,7 @@ final class FrontendConverter {
                         .draft(
                                 file,
                                 entrance.first(),
-                                new RuleHosts(
+                                new RuleHostsAndPaths(
                                         hosts.stream()
                                                 .map(places -> places.getFirst().host())
                                                 .toList(),

@@ -46,7 +46,7 @@ public final class HaproxyConfigImporter {
         List<HaproxyListener> web = listeners.stream()
                 .filter(listener -> listener.frontend().section().isHttp())
                 .toList();
-        found.addAll(new HttpListeners(file, this::services).read(web, this::leadsToServers));
+        found.addAll(new HttpListenerSelector(file, this::services).read(web, this::leadsToServers));
         listeners.stream()
                 .filter(listener -> !listener.frontend().section().isHttp())
                 .forEach(listener -> found.addAll(services(List.of(listener))));
@@ -74,7 +74,7 @@ public final class HaproxyConfigImporter {
 
     private List<ImportResult> services(List<HaproxyListener> listeners) {
         boolean http = listeners.getFirst().frontend().section().isHttp();
-        return FrontendConverter.of(file, new FrontendPorts(listeners, name -> backend(name, http)));
+        return FrontendConverter.of(file, new FrontendPortGroup(listeners, name -> backend(name, http)));
     }
 
     private Stream<ServiceDraft> drafts() {

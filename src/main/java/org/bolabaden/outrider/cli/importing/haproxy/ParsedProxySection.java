@@ -56,7 +56,7 @@ record ParsedProxySection(
         backend.adopt(common);
         Stream<Line> unknownRules = rules.stream()
                 .filter(rule -> rule.action() == Action.UNKNOWN
-                        && Rewrites.stripped(rule.line()).isEmpty())
+                        && RequestRewriteRules.stripped(rule.line()).isEmpty())
                 .map(HaproxyRule::line);
         return new ParsedProxySection(
                 section,

@@ -65,7 +65,7 @@ record RuleEffectConverter(HaproxyListener listener, ServiceDraft draft) {
     }
 
     private boolean strip(Line line) {
-        draft.keys.put(STRIPPED, Rewrites.stripped(line).orElseThrow());
+        draft.keys.put(STRIPPED, RequestRewriteRules.stripped(line).orElseThrow());
         return true;
     }
 

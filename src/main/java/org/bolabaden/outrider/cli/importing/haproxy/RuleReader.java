@@ -63,7 +63,7 @@ final class RuleReader {
         }
         reader.routes(http ? Knowledge.HTTP : Knowledge.TCP);
         reader.rules.sort(Comparator.comparing(HaproxyRule::stage));
-        return Rewrites.checked(reader.rules, section);
+        return RequestRewriteRules.checked(reader.rules, section);
     }
 
     private void add(String form, Stage stage, Knowledge known) {

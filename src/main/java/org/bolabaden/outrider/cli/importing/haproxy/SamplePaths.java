@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.HostClaim;
+import org.bolabaden.outrider.config.registry.HostPathRoute;
 
 /**
  * Chooses the sample paths with which the import tries out the rules of a haproxy.cfg: one for each group of paths that
@@ -58,7 +58,7 @@ final class SamplePaths {
                         Optional::isPresent,
                         last -> last.filter(one -> !one.isEmpty())
                                 .map(one -> one.substring(
-                                        0, HostClaim.isExact(one) ? one.length() - 1 : one.lastIndexOf('/'))))
+                                        0, HostPathRoute.isExact(one) ? one.length() - 1 : one.lastIndexOf('/'))))
                 .map(Optional::orElseThrow);
     }
 

@@ -40,7 +40,7 @@ record ServerLineConverter(ServiceDraft draft, boolean http) {
     private static final Pattern ADDRESS = Pattern.compile("(?:ipv[46]@)?\\[?([\\w.:-]+)]?:([1-9][0-9]{0,4})");
     private static final int HIGHEST_PORT = 65_535;
 
-    private record Server(Line line, LineOptions options) {}
+    private record Server(Line line, BindOrServerOptions options) {}
 
     /** A {@code default-server} holds for the servers below it. */
     static void take(ProxySection section, UnhandledLines lines, boolean http, ServiceDraft draft) {
@@ -49,12 +49,12 @@ record ServerLineConverter(ServiceDraft draft, boolean http) {
         for (Line line : lines.take(section.isBackend() ? "default-server .+|server .+" : "default-server .+")) {
             boolean server = line.word(0).equals("server");
             List<String> own = line.words().stream().skip(server ? 3 : 1).toList();
-            LineOptions.of(own.stream(), FLAGS, WITH_VALUE)
+            BindOrServerOptions.of(own.stream(), FLAGS, WITH_VALUE)
                     .unknown()
                     .ifPresent(name -> draft.close(name + " in " + line));
             if (server) {
                 servers.add(new Server(
-                        line, LineOptions.of(Stream.concat(defaults.stream(), own.stream()), FLAGS, WITH_VALUE)));
+                        line, BindOrServerOptions.of(Stream.concat(defaults.stream(), own.stream()), FLAGS, WITH_VALUE)));
             } else {
                 defaults.addAll(own);
             }
@@ -111,7 +111,7 @@ record ServerLineConverter(ServiceDraft draft, boolean http) {
                 : Optional.empty();
     }
 
-    private void wire(LineOptions options) {
+    private void wire(BindOrServerOptions options) {
         boolean tls = options.has("ssl");
         boolean http2 =
                 options.get("proto").equals("h2") || (tls && options.get("alpn").equals("h2"));
@@ -138,7 +138,7 @@ record ServerLineConverter(ServiceDraft draft, boolean http) {
         }
     }
 
-    private void trust(LineOptions options) {
+    private void trust(BindOrServerOptions options) {
         if (options.get("verify").equals("none")) {
             draft.mapping("tls").put("verify", false);
         } else if (options.get("ca-file").startsWith("/")) {

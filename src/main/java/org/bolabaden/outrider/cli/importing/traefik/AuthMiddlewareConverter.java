@@ -11,7 +11,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
  * express the middleware.
  */
 record AuthMiddlewareConverter(MergedTraefikSources setUp, ServiceDraft draft) {
-    boolean allow(String name, UnreadKeys keys) {
+    boolean allow(String name, UnconvertedKeyTracker keys) {
         List<String> ranges = keys.take("sourceRange").texts();
         if (draft.keys.has("allow") || ranges.isEmpty()) {
             return false;
@@ -21,7 +21,7 @@ record AuthMiddlewareConverter(MergedTraefikSources setUp, ServiceDraft draft) {
         return true;
     }
 
-    boolean login(Middleware one, String name, UnreadKeys keys) {
+    boolean login(Middleware one, String name, UnconvertedKeyTracker keys) {
         keys.harmless("realm");
         if (keys.take("removeHeader").exists()) {
             draft.mapping("request_headers").put("Authorization", "");
@@ -46,7 +46,7 @@ record AuthMiddlewareConverter(MergedTraefikSources setUp, ServiceDraft draft) {
      * Converts a forwardAuth middleware. Both proxies ask the login server before they change a request, so if an
      * earlier middleware changes it, the imported service refuses all clients.
      */
-    boolean ask(String name, UnreadKeys keys) {
+    boolean ask(String name, UnconvertedKeyTracker keys) {
         boolean changed = draft.keys.has("strip_path")
                 || !new TraefikConfigTree(draft.keys)
                         .at("request_headers")

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
  *
  * @param name the middleware's name
  */
-record HeadersConverter(String name, UnreadKeys keys, ServiceDraft draft) {
+record HeadersConverter(String name, UnconvertedKeyTracker keys, ServiceDraft draft) {
     private static final List<List<String>> FIXED = List.of(
             List.of("frameDeny", "X-Frame-Options", "DENY"),
             List.of("contentTypeNosniff", "X-Content-Type-Options", "nosniff"),

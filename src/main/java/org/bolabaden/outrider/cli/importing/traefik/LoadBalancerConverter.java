@@ -74,8 +74,8 @@ final class LoadBalancerConverter {
             lost.add("its Traefik service is not defined in the imported files"
                     + (name.isEmpty() ? "" : ": " + name + " is missing"));
         } else {
-            UnreadKeys keys = UnreadKeys.ofElement(service.definition());
-            // Mark the Traefik service's key "middlewares" as handled, since ChainResolver reads it.
+            UnconvertedKeyTracker keys = UnconvertedKeyTracker.ofElement(service.definition());
+            // Mark the Traefik service's key "middlewares" as handled, since RequestChainResolver reads it.
             keys.harmless("middlewares");
             balancer(service, keys);
             parts(service, keys);
@@ -87,7 +87,7 @@ final class LoadBalancerConverter {
      * Follows the parts of a weighted, failover or mirroring service. Mirrors and parts without weight are left out,
      * since they answer no visitor.
      */
-    private void parts(TraefikService service, UnreadKeys keys) {
+    private void parts(TraefikService service, UnconvertedKeyTracker keys) {
         for (String kind : keys.dropped("weighted highestRandomWeight failover mirroring")) {
             TraefikConfigTree own = keys.take(kind);
             draft.lacks(
@@ -107,11 +107,11 @@ final class LoadBalancerConverter {
         service.unknownKeys().forEach(key -> draft.close("the key " + key + " of the service " + service.name()));
     }
 
-    private void balancer(TraefikService service, UnreadKeys keys) {
+    private void balancer(TraefikService service, UnconvertedKeyTracker keys) {
         boolean ownHost = keys.take("loadBalancer.passHostHeader").text().equalsIgnoreCase("false");
         lost.addAll(setUp.unreachable(service));
         for (TraefikConfigTree server : keys.take("loadBalancer.servers").items()) {
-            UnreadKeys own = new UnreadKeys(server);
+            UnconvertedKeyTracker own = new UnconvertedKeyTracker(server);
             String url = own.take(draft.isTcp() ? "address" : "url").text();
             TraefikConfigTree weight = own.take("weight");
             // With preservePath, the URL's path keeps visitors from the server's other paths. services.yaml cannot
@@ -145,7 +145,7 @@ final class LoadBalancerConverter {
 
     /** Converts the health check. An unknown key only gets a note, since no key of a check keeps a visitor out. */
     private void check(TraefikConfigTree check) {
-        UnreadKeys keys = new UnreadKeys(check);
+        UnconvertedKeyTracker keys = new UnconvertedKeyTracker(check);
         for (String key :
                 keys.dropped(draft.isTcp() ? "interval timeout port" : "path method interval timeout port hostname")) {
             draft.mapping("check")

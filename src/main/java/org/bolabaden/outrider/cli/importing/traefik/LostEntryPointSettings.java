@@ -7,7 +7,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /** Reports the settings of a router's Traefik entry point that the imported service loses. */
 final class LostEntryPointSettings {
-    // Other classes handle these keys: ChainResolver the middlewares, RouterReader the TLS defaults, and
+    // Other classes handle these keys: RequestChainResolver the middlewares, RouterReader the TLS defaults, and
     // RouterEntryPoint the address and the redirection.
     private static final String ELSEWHERE = "name address asDefault http.middlewares http.tls http.redirections";
     private static final String HARMLESS = "reusePort allowACMEByPass transport http2 http3 udp observability"
@@ -21,7 +21,7 @@ final class LostEntryPointSettings {
      */
     static void say(EntryPoint entryPoint, ServiceDraft draft) {
         String of = " of the entry point " + entryPoint.name();
-        UnreadKeys keys = new UnreadKeys(entryPoint.definition());
+        UnconvertedKeyTracker keys = new UnconvertedKeyTracker(entryPoint.definition());
         keys.harmless(ELSEWHERE + " " + HARMLESS);
         keys.dropped("forwardedHeaders.trustedIPs forwardedHeaders.insecure forwardedHeaders.connection"
                         + " forwardedHeaders.notAppendXForwardedFor")

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 final class MergedTraefikSources {
     final StaticSettings settings;
     final TraefikConfig config;
-    final ChainResolver chains;
+    final RequestChainResolver chains;
 
     private final List<TraefikSource> sources;
     private final Map<String, JsonNode> definitions = new HashMap<>();
@@ -51,7 +51,7 @@ final class MergedTraefikSources {
                 all.tlsOptions(),
                 List.of(),
                 Optional.empty());
-        this.chains = new ChainResolver(config);
+        this.chains = new RequestChainResolver(config);
     }
 
     private void compare(TraefikSource source) {
@@ -142,7 +142,7 @@ final class MergedTraefikSources {
      */
     boolean reaches(TraefikService service, String server) {
         TraefikSource first = definers(service).findFirst().orElseThrow();
-        return first.absent().isEmpty() && (!first.isOfApi() || RunningRouters.isReached(server));
+        return first.absent().isEmpty() && (!first.isOfApi() || RunningTraefikConfig.isReached(server));
     }
 
     private Stream<TraefikSource> definers(TraefikService service) {

@@ -42,7 +42,7 @@ final class MiddlewareConverter {
     /** Converts the middlewares, given in the order in which a request passes them. */
     void say(List<Middleware> middlewares) {
         for (Middleware one : middlewares.stream().distinct().toList()) {
-            UnreadKeys keys = new UnreadKeys(one.settings());
+            UnconvertedKeyTracker keys = new UnconvertedKeyTracker(one.settings());
             String name = one.name().replaceFirst("@(file|docker)$", "");
             if (convert(one, name, keys)) {
                 keys.rest().forEach(key -> draft.close(key + " of the middleware " + name));
@@ -75,7 +75,7 @@ final class MiddlewareConverter {
         }
     }
 
-    private boolean convert(Middleware one, String name, UnreadKeys keys) {
+    private boolean convert(Middleware one, String name, UnconvertedKeyTracker keys) {
         if (one.type().matches("ipallowlist|ipwhitelist")) {
             return logins.allow(name, keys);
         }
@@ -116,7 +116,7 @@ final class MiddlewareConverter {
      * Converts a rate limit. Outrider's limit lets all requests of a period come at once, so the period is made as long
      * as the burst needs.
      */
-    private boolean limit(UnreadKeys keys) {
+    private boolean limit(UnconvertedKeyTracker keys) {
         long average = whole(keys.take("average"), 0);
         TraefikConfigTree period = keys.take("period");
         long seconds = DurationText.parse(period.text())
@@ -146,7 +146,7 @@ final class MiddlewareConverter {
     }
 
     /** Converts a limit on the body's size. It is rounded down, so that no larger body gets through. */
-    private boolean bound(String name, UnreadKeys keys) {
+    private boolean bound(String name, UnconvertedKeyTracker keys) {
         long bytes = whole(keys.take("maxRequestBodyBytes"), 0);
         keys.harmless("memRequestBodyBytes memResponseBodyBytes");
         keys.dropped("retryExpression").forEach(key -> draft.lacks(key + " of " + name));
@@ -163,7 +163,7 @@ final class MiddlewareConverter {
      * Converts stripPrefix if the result is the same: Traefik strips the first prefix that fits, and Outrider the
      * longest.
      */
-    private boolean strip(UnreadKeys keys) {
+    private boolean strip(UnconvertedKeyTracker keys) {
         keys.harmless("forceSlash");
         List<String> prefixes = keys.take("prefixes").texts().stream()
                 .map(path -> path.replaceFirst("/$", ""))
@@ -180,7 +180,7 @@ final class MiddlewareConverter {
         return fits;
     }
 
-    private boolean redirect(UnreadKeys keys) {
+    private boolean redirect(UnconvertedKeyTracker keys) {
         Matcher moved = MOVED_HOST.matcher(keys.take("regex").text().replace("\\.", ".") + " "
                 + keys.take("replacement").text());
         boolean fits = moved.matches()

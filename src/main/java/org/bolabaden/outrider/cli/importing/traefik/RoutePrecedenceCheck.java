@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.cli.importing.draft.RuleHosts;
+import org.bolabaden.outrider.cli.importing.draft.RuleHostsAndPaths;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.fleet.traefik.model.Rule.Answer;
 
@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule.Answer;
  * refuse all clients. Any other difference is a comment.
  */
 final class RoutePrecedenceCheck {
-    private record Claim(Route route, HostPattern host, String path) {}
+    private record Claim(RouterWithServiceDraft route, HostPattern host, String path) {}
 
     private static final Comparator<Claim> CLOSEST_FIRST =
             Comparator.comparing(Claim::host, HostPattern.CLOSEST_FIRST).thenComparing(claim -> -claim.path.length());
@@ -37,17 +37,17 @@ final class RoutePrecedenceCheck {
      * Finds the requests that would go elsewhere after the import. The services concerned get a comment, or are made to
      * refuse all clients.
      */
-    static void compare(List<Route> routes) {
+    static void compare(List<RouterWithServiceDraft> routes) {
         RoutePrecedenceCheck order = new RoutePrecedenceCheck();
-        List<Route> byPriority = routes.stream()
-                .sorted(Comparator.comparingLong(Route::priority).reversed())
+        List<RouterWithServiceDraft> byPriority = routes.stream()
+                .sorted(Comparator.comparingLong(RouterWithServiceDraft::priority).reversed())
                 .toList();
         for (String host : TraefikSampleRequests.hosts(routes)) {
             List<Claim> claims = routes.stream()
                     .flatMap(route -> claims(route, host))
                     .sorted(CLOSEST_FIRST)
                     .toList();
-            List<Route> near = byPriority.stream()
+            List<RouterWithServiceDraft> near = byPriority.stream()
                     .filter(route -> route.rule().mayTake(host)
                             || route.rule().takesUnnamedHosts()
                             || claims.stream().anyMatch(claim -> claim.route.equals(route)))
@@ -57,8 +57,8 @@ final class RoutePrecedenceCheck {
         order.remarks.forEach(Runnable::run);
     }
 
-    private static Stream<Claim> claims(Route route, String host) {
-        RuleHosts reach = route.draft().reach;
+    private static Stream<Claim> claims(RouterWithServiceDraft route, String host) {
+        RuleHostsAndPaths reach = route.draft().reach;
         return reach.hosts().stream()
                 .map(HostPattern::new)
                 .filter(pattern -> route.isImported() && pattern.takes(host))
@@ -66,16 +66,16 @@ final class RoutePrecedenceCheck {
                         .map(path -> new Claim(route, pattern, path)));
     }
 
-    private void compare(List<Route> near, List<Claim> claims, String host, String path) {
-        Optional<Route> ours = claims.stream()
+    private void compare(List<RouterWithServiceDraft> near, List<Claim> claims, String host, String path) {
+        Optional<RouterWithServiceDraft> ours = claims.stream()
                 .filter(claim -> !claim.route.isTcp() && (path + "/").startsWith(claim.path + "/"))
                 .map(Claim::route)
                 .findFirst();
         // Check the routing before and after the import for the closest http service and for every matching tcp
         // service, since each tcp service gets a port of its own.
-        Stream.concat(ours.stream(), claims.stream().map(Claim::route).filter(Route::isTcp))
+        Stream.concat(ours.stream(), claims.stream().map(Claim::route).filter(RouterWithServiceDraft::isTcp))
                 .forEach(service -> served(service, near, host, path));
-        for (Route route : near) {
+        for (RouterWithServiceDraft route : near) {
             if (route.isImported()
                     && !route.isTcp()
                     && !ours.equals(Optional.of(route))
@@ -94,14 +94,14 @@ final class RoutePrecedenceCheck {
         }
     }
 
-    private void served(Route ours, List<Route> near, String host, String path) {
-        List<Route> takers = takers(near, ours.entrances().getFirst(), ours, host, path);
+    private void served(RouterWithServiceDraft ours, List<RouterWithServiceDraft> near, String host, String path) {
+        List<RouterWithServiceDraft> takers = takers(near, ours.entrances().getFirst(), ours, host, path);
         boolean taken = takers.stream().anyMatch(one -> TraefikSampleRequests.answer(one, host, path) == Answer.YES);
         String place = place(host, path);
         if (!taken) {
             untaken(ours, host, path);
         }
-        for (Route other : takers) {
+        for (RouterWithServiceDraft other : takers) {
             boolean replica = other.router().name().equals(ours.router().name());
             if (other.equals(ours) || (replica && other.rule().equals(ours.rule()) && !other.asksMoreThan(ours))) {
                 continue;
@@ -125,7 +125,7 @@ final class RoutePrecedenceCheck {
         }
     }
 
-    private void untaken(Route ours, String host, String path) {
+    private void untaken(RouterWithServiceDraft ours, String host, String path) {
         if (!redirectSlash(ours, host, path)) {
             once(
                     ours,
@@ -140,7 +140,7 @@ final class RoutePrecedenceCheck {
      * Adds a redirect from /docs to /docs/ for a rule such as PathPrefix(`/docs/`), and returns true if one is needed.
      * The imported {@code paths: [/docs]} would otherwise pass /docs to the backend, which Traefik did not.
      */
-    private boolean redirectSlash(Route ours, String host, String path) {
+    private boolean redirectSlash(RouterWithServiceDraft ours, String host, String path) {
         boolean fits = ours.draft().reach.paths().contains(path)
                 && TraefikSampleRequests.answer(ours, host, path) == Answer.NO
                 && TraefikSampleRequests.answer(ours, host, path + "/") == Answer.YES;
@@ -159,11 +159,11 @@ final class RoutePrecedenceCheck {
      * Returns the routers that may get the request at that entry point, by falling priority. The list ends at the
      * priority of the first router that certainly takes it.
      */
-    private static List<Route> takers(
-            List<Route> byPriority, RouterEntryPoint entrance, Route like, String host, String path) {
-        List<Route> takers = new ArrayList<>();
+    private static List<RouterWithServiceDraft> takers(
+            List<RouterWithServiceDraft> byPriority, RouterEntryPoint entrance, RouterWithServiceDraft like, String host, String path) {
+        List<RouterWithServiceDraft> takers = new ArrayList<>();
         long lowest = Long.MIN_VALUE;
-        for (Route route : byPriority) {
+        for (RouterWithServiceDraft route : byPriority) {
             Answer answer = route.entrances().stream().anyMatch(entrance::isSame)
                     ? TraefikSampleRequests.answer(route, host, path)
                     : Answer.NO;
@@ -190,7 +190,7 @@ final class RoutePrecedenceCheck {
         return takers;
     }
 
-    private void once(Route route, Object about, Runnable remark) {
+    private void once(RouterWithServiceDraft route, Object about, Runnable remark) {
         if (remarked.add(List.of(route.draft(), about))) {
             remarks.add(remark);
         }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.cli.importing.draft.RuleHosts;
+import org.bolabaden.outrider.cli.importing.draft.RuleHostsAndPaths;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
@@ -18,10 +18,10 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 /** Makes a service of one router, with all that a request passes from the entry point to the server. Pure. */
 final class RouterReader {
     static final String NO_RULE =
-            "its labels have no rule, so its host name comes from Traefik's defaultRule" + ContainerLabels.DISCOVERY;
+            "its labels have no rule, so its host name comes from Traefik's defaultRule" + ContainerLabelConverter.DISCOVERY;
 
     // Other classes handle these keys: Route the rule and priority, RouterEntryPoint the entry points, and
-    // ChainResolver
+    // RequestChainResolver
     // the rest.
     private static final String ELSEWHERE = "rule ruleSyntax priority entryPoints service middlewares parentRefs";
 
@@ -30,25 +30,25 @@ final class RouterReader {
     private final boolean tcp;
     private final List<RouterEntryPoint> entrances;
     private final ServiceDraft draft;
-    private final UnreadKeys keys;
+    private final UnconvertedKeyTracker keys;
 
-    private RouterReader(MergedTraefikSources setUp, Router router, String from, RuleHosts reach) {
+    private RouterReader(MergedTraefikSources setUp, Router router, String from, RuleHostsAndPaths reach) {
         this.setUp = setUp;
         this.router = router;
         this.tcp = router.protocol() == Protocol.TCP;
         this.entrances = RouterEntryPoint.of(router, setUp.settings);
         String name = router.shortName().replaceFirst("@[^@]*$", "");
         this.draft = new ServiceDraft(from, !tcp ? "" : name.isEmpty() ? "tcp" : name, reach);
-        this.keys = UnreadKeys.ofElement(router.definition());
+        this.keys = UnconvertedKeyTracker.ofElement(router.definition());
     }
 
-    static Route read(MergedTraefikSources setUp, TraefikSource source, Router router) {
+    static RouterWithServiceDraft read(MergedTraefikSources setUp, TraefikSource source, Router router) {
         RouterRule rule = RouterRule.of(router);
         RouterReader reader = new RouterReader(setUp, router, source.origin().apply(router.shortName()), rule.reach());
         Optional<String> leftOut = reader.convert();
         Stream.concat(source.closedBy().stream(), setUp.settings.closedBy().stream())
                 .forEach(reader.draft::close);
-        return new Route(
+        return new RouterWithServiceDraft(
                 router,
                 rule.taken(),
                 reader.entrances,

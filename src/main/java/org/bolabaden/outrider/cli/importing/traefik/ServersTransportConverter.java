@@ -24,7 +24,7 @@ record ServersTransportConverter(MergedTraefikSources setUp, ServiceDraft draft)
         } else if (!usual && !transport.exists()) {
             draft.lacks("the serversTransport " + name);
         }
-        UnreadKeys keys = new UnreadKeys(transport);
+        UnconvertedKeyTracker keys = new UnconvertedKeyTracker(transport);
         List<String> authorities = keys.take("rootCAs").texts();
         if (keys.take("insecureSkipVerify").exists()) {
             draft.mapping("tls").put("verify", false);

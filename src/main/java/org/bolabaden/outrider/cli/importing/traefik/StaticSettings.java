@@ -12,7 +12,7 @@ import org.bolabaden.outrider.cli.importing.draft.ImportResult;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult.LeftOut;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
-import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
@@ -50,7 +50,7 @@ record StaticSettings(
             "swarmModeRefreshSeconds");
 
     /** Reads the static settings from files, containers and the API. The API's entry points win. */
-    static StaticSettings read(List<TraefikConfigTree> files, List<Container> containers, RunningRouters running) {
+    static StaticSettings read(List<TraefikConfigTree> files, List<Container> containers, RunningTraefikConfig running) {
         List<Container> traefiks =
                 containers.stream().filter(one -> one.traefik().isPresent()).toList();
         List<TraefikConfigTree> trees = new ArrayList<>(files);
@@ -89,7 +89,7 @@ record StaticSettings(
      * path, unless the API was asked and shows these.
      */
     private static List<String> unknownKeys(TraefikConfigTree tree, boolean asked) {
-        UnreadKeys keys = new UnreadKeys(tree);
+        UnconvertedKeyTracker keys = new UnconvertedKeyTracker(tree);
         keys.harmless(HARMLESS + (asked ? " providers" : ""));
         OF_DOCKER.forEach(key -> keys.harmless("providers.docker." + key + " providers.swarm." + key));
         return keys.rest();
@@ -98,8 +98,8 @@ record StaticSettings(
     private static TraefikConfigTree tree(Map<String, String> flags) {
         Map<String, String> labels = new HashMap<>();
         flags.forEach((name, value) -> labels.put("traefik." + name, value));
-        return LabelAdapter.tree(labels).node() instanceof ObjectNode keys
-                ? new TraefikConfigTree(ContainerLabels.withLists(keys))
+        return LabelConfigParser.tree(labels).node() instanceof ObjectNode keys
+                ? new TraefikConfigTree(ContainerLabelConverter.withLists(keys))
                 : TraefikConfigTree.MISSING;
     }
 

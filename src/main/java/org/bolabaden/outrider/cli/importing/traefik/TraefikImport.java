@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult.LeftOut;
-import org.bolabaden.outrider.cli.importing.draft.RuleHosts;
+import org.bolabaden.outrider.cli.importing.draft.RuleHostsAndPaths;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
 import org.bolabaden.outrider.config.registry.load.RegistryTextValidator;
 import org.bolabaden.outrider.fleet.docker.Container;
@@ -33,11 +33,11 @@ public final class TraefikImport {
             List<TraefikSource> dynamics,
             List<Container> containers,
             List<String> unread,
-            RunningRouters running,
+            RunningTraefikConfig running,
             String node) {
         StaticSettings settings = StaticSettings.read(statics, containers, running);
         List<TraefikSource> written = Stream.concat(
-                        containers.stream().map(one -> ContainerLabels.read(one, node, settings, running)),
+                        containers.stream().map(one -> ContainerLabelConverter.read(one, node, settings, running)),
                         dynamics.stream())
                 .toList();
         Set<String> names = written.stream()
@@ -46,20 +46,20 @@ public final class TraefikImport {
                 .collect(Collectors.toSet());
         TraefikSource api = running.source(names);
         MergedTraefikSources setUp = new MergedTraefikSources(settings, written, api);
-        List<Route> routes = placed(Stream.concat(written.stream(), Stream.of(api))
+        List<RouterWithServiceDraft> routes = placed(Stream.concat(written.stream(), Stream.of(api))
                 .flatMap(source -> routers(source).map(router -> RouterReader.read(setUp, source, router)))
                 .toList());
         RoutePrecedenceCheck.compare(routes);
         List<ImportResult> found = new ArrayList<>();
-        for (Route route : routes) {
+        for (RouterWithServiceDraft route : routes) {
             unread.forEach(route.draft()::close);
             found.add(route.isImported() ? route.draft() : leftOut(route));
         }
         written.forEach(source -> found.addAll(
                 source.others().stream().map(one -> closed(one, unread)).toList()));
         unread.forEach(what -> found.add(new LeftOut("could not be imported", what)));
-        if (routes.stream().anyMatch(Route::isImported)) {
-            found.addAll(settings.unseen(!dynamics.isEmpty() || !running.equals(RunningRouters.NONE)));
+        if (routes.stream().anyMatch(RouterWithServiceDraft::isImported)) {
+            found.addAll(settings.unseen(!dynamics.isEmpty() || !running.equals(RunningTraefikConfig.NONE)));
         }
         return found.stream().distinct().toList();
     }
@@ -73,14 +73,14 @@ public final class TraefikImport {
      * Excludes from the import each router whose service would be invalid in services.yaml. Of several routers for one
      * host and path only one is imported: preferably at a public entry point, then with TLS, then of highest priority.
      */
-    private static List<Route> placed(List<Route> routes) {
-        Map<String, Route> owners = new HashMap<>();
-        List<Route> placed = new ArrayList<>();
-        for (Route route : routes.stream()
-                .sorted(Comparator.comparing((Route one) -> one.entrances().stream()
+    private static List<RouterWithServiceDraft> placed(List<RouterWithServiceDraft> routes) {
+        Map<String, RouterWithServiceDraft> owners = new HashMap<>();
+        List<RouterWithServiceDraft> placed = new ArrayList<>();
+        for (RouterWithServiceDraft route : routes.stream()
+                .sorted(Comparator.comparing((RouterWithServiceDraft one) -> one.entrances().stream()
                                 .noneMatch(at -> at.limit().isEmpty()))
                         .thenComparing(one -> one.entrances().stream().limit(1).noneMatch(RouterEntryPoint::tls))
-                        .thenComparing(Comparator.comparingLong(Route::priority).reversed()))
+                        .thenComparing(Comparator.comparingLong(RouterWithServiceDraft::priority).reversed()))
                 .toList()) {
             Optional<String> reason = !route.isImported()
                     ? Optional.empty()
@@ -103,8 +103,8 @@ public final class TraefikImport {
         return placed;
     }
 
-    private static Stream<String> places(Route route) {
-        RuleHosts reach = route.draft().reach;
+    private static Stream<String> places(RouterWithServiceDraft route) {
+        RuleHostsAndPaths reach = route.draft().reach;
         return route.isTcp()
                 ? Stream.of("tcp " + route.router().shortName() + route.router().ruleText())
                 : reach.hosts().stream()
@@ -125,7 +125,7 @@ public final class TraefikImport {
         return RegistryTextValidator.mistake((draft.isTcp() ? "tcp" : "http") + ": {a: " + keys + "}");
     }
 
-    private static ImportResult leftOut(Route route) {
+    private static ImportResult leftOut(RouterWithServiceDraft route) {
         List<String> middlewares = route.router().middlewares().stream()
                 .map(name -> name.replaceFirst("@(file|docker)$", ""))
                 .toList();

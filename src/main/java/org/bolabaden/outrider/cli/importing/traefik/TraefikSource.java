@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult.LeftOut;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
@@ -36,13 +36,13 @@ public record TraefikSource(
 
     /** Reads the source of one dynamic file. */
     public static TraefikSource ofFile(String file, TraefikConfigTree tree) {
-        UnreadKeys keys = new UnreadKeys(tree);
+        UnconvertedKeyTracker keys = new UnconvertedKeyTracker(tree);
         List<ImportResult> others = keys.dropped("udp tls.certificates tls.stores tls.options").stream()
                 .<ImportResult>map(section -> new LeftOut(
                         section + " (" + file + ")",
                         "services.yaml has no equivalent, so keep this section in Traefik's file provider"))
                 .toList();
-        TraefikConfig config = FileAdapter.of(tree, FileAdapter.PROVIDER);
+        TraefikConfig config = FileConfigParser.of(tree, FileConfigParser.PROVIDER);
         List<String> unknown = unknownKeys(keys, config).stream()
                 .map(key -> "the unknown key " + key + " in " + file)
                 .toList();
@@ -68,7 +68,7 @@ public record TraefikSource(
      * Returns the unknown keys of a source. Traefik refuses a whole file, or all labels of a container, for a key that
      * it does not know; but a newer Traefik may know it.
      */
-    static List<String> unknownKeys(UnreadKeys root, TraefikConfig config) {
+    static List<String> unknownKeys(UnconvertedKeyTracker root, TraefikConfig config) {
         root.harmless(SECTIONS);
         List<String> unknown = new ArrayList<>(root.rest());
         Stream.concat(elements(config), config.tlsOptions().values().stream())

@@ -7,11 +7,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.KnownNodes;
+import org.bolabaden.outrider.config.registry.ObservedNodeAddresses;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
-import org.bolabaden.outrider.config.registry.running.ChangeGuard;
-import org.bolabaden.outrider.config.registry.running.NodeListGuard;
+import org.bolabaden.outrider.config.registry.running.RegistryChangeGuard;
+import org.bolabaden.outrider.config.registry.running.NodeListChangeGuard;
 import org.bolabaden.outrider.config.registry.running.SuspiciousChange;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -23,12 +23,12 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  *
  * @param byPeers whether distribution.yaml has {@code method: peers}
  */
-public record HarmfulEditGuard(RegistryReplica replica, BooleanSupplier byPeers, Supplier<KnownNodes> known)
-        implements ChangeGuard {
+public record HarmfulEditGuard(LocalRegistryReplica replica, BooleanSupplier byPeers, Supplier<ObservedNodeAddresses> known)
+        implements RegistryChangeGuard {
 
     @Override
     public Optional<SuspiciousChange> suspect(NodeSettings settings, Registry before, Registry after, boolean fresh) {
-        NodeListGuard nodes = new NodeListGuard(known.get(), before, after);
+        NodeListChangeGuard nodes = new NodeListChangeGuard(known.get(), before, after);
         if (!byPeers.getAsBoolean()) {
             return nodes.suspect();
         }
@@ -41,13 +41,13 @@ public record HarmfulEditGuard(RegistryReplica replica, BooleanSupplier byPeers,
                 .or(() -> oldFile(nodes, fresh));
     }
 
-    private static Optional<SuspiciousChange> dropsSelf(NodeListGuard nodes, NodeName self) {
+    private static Optional<SuspiciousChange> dropsSelf(NodeListChangeGuard nodes, NodeName self) {
         return nodes.known().isFleet() && nodes.dropped().contains(self)
                 ? Optional.of(new SuspiciousChange("removes this node", "it lacks this node, " + self))
                 : Optional.empty();
     }
 
-    private Optional<SuspiciousChange> oldFile(NodeListGuard nodes, boolean fresh) {
+    private Optional<SuspiciousChange> oldFile(NodeListChangeGuard nodes, boolean fresh) {
         return replica.lineage()
                 .ancestorWith(nodes.after().version())
                 .flatMap(old -> harm(nodes, old, fresh))
@@ -56,10 +56,10 @@ public record HarmfulEditGuard(RegistryReplica replica, BooleanSupplier byPeers,
     }
 
     /** Returns what going back to an earlier edition would undo. A correction of the node list undoes none of these. */
-    private Optional<String> harm(NodeListGuard nodes, RegistryVersion old, boolean fresh) {
+    private Optional<String> harm(NodeListChangeGuard nodes, RegistryVersion old, boolean fresh) {
         List<NodeName> dropped = nodes.dropped();
         if (!dropped.isEmpty()) {
-            return Optional.of("lack " + NodeListGuard.named(dropped));
+            return Optional.of("lack " + NodeListChangeGuard.named(dropped));
         }
         boolean beforeCommand = replica.lineage()
                 .commanded()

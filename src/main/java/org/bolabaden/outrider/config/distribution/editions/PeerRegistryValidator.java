@@ -34,7 +34,7 @@ record PeerRegistryValidator(ConfigurationDirectory files, NodeSettings settings
      *
      * @throws IOException with the reason and the remedy, if it is refused
      */
-    Registry tryOut(RegistryVersionFiles offered, RegistryVersionFiles held) throws IOException {
+    Registry tryOut(RegistryVersionBundle offered, RegistryVersionBundle held) throws IOException {
         Optional<String> fault = filesFault(offered, held);
         if (fault.isPresent()) {
             throw new IOException(fault.get());
@@ -42,7 +42,7 @@ record PeerRegistryValidator(ConfigurationDirectory files, NodeSettings settings
         return load(offered);
     }
 
-    private Optional<String> filesFault(RegistryVersionFiles offered, RegistryVersionFiles held) throws IOException {
+    private Optional<String> filesFault(RegistryVersionBundle offered, RegistryVersionBundle held) throws IOException {
         if (!offered.source().equals(held.source()) || !offered.contents().containsKey(offered.source())) {
             return Optional.of("its main file is not called " + held.source()
                     + "; set 'source' to the same file name on" + " all nodes");
@@ -116,7 +116,7 @@ record PeerRegistryValidator(ConfigurationDirectory files, NodeSettings settings
     /**
      * Loads a peer's registry in a scratch directory. It is refused if it has mistakes, or a file that the registry does not include.
      */
-    private Registry load(RegistryVersionFiles offered) throws IOException {
+    private Registry load(RegistryVersionBundle offered) throws IOException {
         DirectoryListing.delete(scratch);
         try {
             for (Map.Entry<String, byte[]> file : offered.contents().entrySet()) {

@@ -15,12 +15,12 @@ import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
-import org.bolabaden.outrider.config.registry.running.RegistryStage;
+import org.bolabaden.outrider.config.registry.running.RegistryReloadStage;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /**
@@ -33,12 +33,12 @@ public final class RegistryReplicationStage implements Stage {
     private static final Duration LONGEST_TURN = Duration.ofMinutes(5);
 
     private final ConfigurationDirectory files;
-    private final RegistryStage registry;
+    private final RegistryReloadStage registry;
     private final BooleanSupplier wanted;
     private final ReplicationPeers peers;
     private final Consumer<BooleanSupplier> reload;
     private final EventSink events;
-    private final RegistryReplica replica;
+    private final LocalRegistryReplica replica;
     private final RegistryVersionFetcher fetcher;
     private final PeriodicWorker worker;
     private volatile Optional<String> fault = Optional.empty();
@@ -53,8 +53,8 @@ public final class RegistryReplicationStage implements Stage {
      */
     public RegistryReplicationStage(
             ConfigurationDirectory files,
-            RegistryReplica replica,
-            RegistryStage registry,
+            LocalRegistryReplica replica,
+            RegistryReloadStage registry,
             BooleanSupplier wanted,
             ReplicationPeers peers,
             Consumer<BooleanSupplier> reload,
@@ -221,7 +221,7 @@ public final class RegistryReplicationStage implements Stage {
     }
 
     @Override
-    public Stream<Heartbeat> heartbeats() {
+    public Stream<ThreadHeartbeat> heartbeats() {
         return Stream.of(worker.heartbeat());
     }
 

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
-/** Encodes {@link RegistryVersionFiles} as one text for the disk and for peers: JSON, compressed by gzip, in base64. */
+/** Encodes {@link RegistryVersionBundle} as one text for the disk and for peers: JSON, compressed by gzip, in base64. */
 final class RegistryVersionCodec {
     // The text must fit into a peer's response of 4 MiB, after sealing has added a third.
     private static final int LONGEST = 3_000_000;
@@ -33,7 +33,7 @@ final class RegistryVersionCodec {
      *
      * @throws IOException if it is too large for a peer to accept
      */
-    static String write(RegistryVersionFiles files) throws IOException {
+    static String write(RegistryVersionBundle files) throws IOException {
         ObjectNode root =
                 JsonTrees.object().put("edition", files.edition().toString()).put("source", files.source());
         files.lineage().ancestors().stream().map(RegistryVersion::toString).forEach(root.putArray("ancestors")::add);
@@ -61,7 +61,7 @@ final class RegistryVersionCodec {
      *
      * @throws IOException if the text is not one; the message quotes nothing from it
      */
-    static RegistryVersionFiles read(String text) throws IOException {
+    static RegistryVersionBundle read(String text) throws IOException {
         byte[] json;
         try (InputStream in =
                 new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(text)))) {
@@ -75,18 +75,18 @@ final class RegistryVersionCodec {
         throw new IOException(TOO_LARGE);
     }
 
-    private static RegistryVersionFiles files(JsonNode root) {
+    private static RegistryVersionBundle files(JsonNode root) {
         SortedMap<String, byte[]> contents = new TreeMap<>();
         root.path("files")
                 .forEachEntry(
                         (name, bytes) -> contents.put(name, Base64.getDecoder().decode(bytes.asText())));
-        Map<String, ReadPermission> readers = new TreeMap<>();
+        Map<String, FileReadPermission> readers = new TreeMap<>();
         root.path("readers")
                 .forEachEntry((name, who) -> readers.put(
                         name,
-                        LowerCaseEnum.of(ReadPermission.values(), who.asText()).orElse(ReadPermission.OWNER)));
+                        LowerCaseEnum.of(FileReadPermission.values(), who.asText()).orElse(FileReadPermission.OWNER)));
         readers.keySet().retainAll(contents.keySet());
-        return new RegistryVersionFiles(
+        return new RegistryVersionBundle(
                 RegistryVersion.parse(root.path("edition").asText()),
                 new VersionAncestry(
                         root.path("ancestors")

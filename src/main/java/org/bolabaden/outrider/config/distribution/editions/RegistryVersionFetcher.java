@@ -12,18 +12,18 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
-/** Fetches the peers' greater editions, and carries out the {@link RegistryVersionChoice} for each. It blocks, and is not thread-safe. */
+/** Fetches the peers' greater editions, and carries out the {@link PeerVersionDecision} for each. It blocks, and is not thread-safe. */
 final class RegistryVersionFetcher {
     // An unlisted node's edition that was of no use is fetched again after this many rounds.
     private static final int ROUNDS_IGNORED = 20;
 
-    private final RegistryReplica replica;
+    private final LocalRegistryReplica replica;
     private final ReplicationPeers peers;
     private final Map<Map.Entry<NodeName, RegistryVersion>, Integer> ignored = new HashMap<>();
     private final Set<String> outbid = new HashSet<>();
     private long passedOver;
 
-    RegistryVersionFetcher(RegistryReplica replica, ReplicationPeers peers) {
+    RegistryVersionFetcher(LocalRegistryReplica replica, ReplicationPeers peers) {
         this.replica = replica;
         this.peers = peers;
     }
@@ -80,24 +80,24 @@ final class RegistryVersionFetcher {
 
     private boolean settle(NodeName peer, boolean listed, Configuration running)
             throws IOException, InterruptedException {
-        Optional<RegistryReplica.Offer> tried = replica.tryOut(peers.fetchEdition(peer), running.settings());
+        Optional<LocalRegistryReplica.Offer> tried = replica.tryOut(peers.fetchEdition(peer), running.settings());
         if (tried.isEmpty()) {
             return false;
         }
-        RegistryReplica.Offer offer = tried.get();
+        LocalRegistryReplica.Offer offer = tried.get();
         RegistryVersion edition = offer.files().edition();
-        switch (RegistryVersionChoice.of(
+        switch (PeerVersionDecision.of(
                 replica.own(), running.registry(), offer, peers.known(), listed, !outbid.contains(edition.version()))) {
-            case RegistryVersionChoice.Take _ -> replica.accept(offer);
-            case RegistryVersionChoice.Outbid _ -> {
+            case PeerVersionDecision.Take _ -> replica.accept(offer);
+            case PeerVersionDecision.Outbid _ -> {
                 outbid.add(edition.version());
                 replica.outbid(edition);
             }
-            case RegistryVersionChoice.Ignore _ -> {
+            case PeerVersionDecision.Ignore _ -> {
                 passedOver = Math.max(passedOver, edition.generation());
                 return false;
             }
-            case RegistryVersionChoice.Refuse(String why) -> {
+            case PeerVersionDecision.Refuse(String why) -> {
                 passedOver = Math.max(passedOver, edition.generation());
                 throw new IOException(
                         why + "; correct the file on that peer, or if the change is intended, make it on this node");

@@ -208,12 +208,12 @@ public sealed interface Check {
          * @param identity headers that identify the service, which are checked first
          */
         public record Expectation(
-                StatusRanges status,
+                HttpStatusRanges status,
                 Optional<String> body,
                 Optional<Regex> bodyRegex,
-                Map<String, HeaderValue> headers,
+                Map<String, ExpectedHeaderValue> headers,
                 Map<String, String> json,
-                Map<String, HeaderValue> identity) {
+                Map<String, ExpectedHeaderValue> identity) {
             public Expectation {
                 headers = Collections.unmodifiableMap(new LinkedHashMap<>(headers));
                 json = Collections.unmodifiableMap(new LinkedHashMap<>(json));
@@ -221,7 +221,7 @@ public sealed interface Check {
             }
 
             /** Returns an expectation of only a status and, optionally, a text in the body. */
-            public static Expectation of(StatusRanges status, Optional<String> body) {
+            public static Expectation of(HttpStatusRanges status, Optional<String> body) {
                 return new Expectation(status, body, Optional.empty(), Map.of(), Map.of(), Map.of());
             }
         }

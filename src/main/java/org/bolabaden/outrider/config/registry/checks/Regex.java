@@ -24,9 +24,9 @@ public record Regex(String text) {
         if (text.isEmpty() || text.length() > MAX) {
             throw new IllegalArgumentException("not 1 to " + MAX + " characters");
         }
-        if (RegexSize.of(text) > RegexSize.MAX) {
+        if (RegexSizeEstimator.of(text) > RegexSizeEstimator.MAX) {
             throw new ValueLimitException("the expression is too large with its repeats written out, expected at most "
-                    + RegexSize.MAX + " steps; write + or * in place of a count such as {1000}");
+                    + RegexSizeEstimator.MAX + " steps; write + or * in place of a count such as {1000}");
         }
         if (RegexCompileHangGuard.isEndless(text)) {
             throw new ValueLimitException(

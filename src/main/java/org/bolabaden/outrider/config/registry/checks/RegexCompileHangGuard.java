@@ -21,7 +21,7 @@ final class RegexCompileHangGuard {
 
     static boolean isEndless(String expression) {
         return IGNORES_CASE.matcher(expression).find()
-                && RegexSize.tokens(expression).anyMatch(RegexCompileHangGuard::hasSuchALetter);
+                && RegexSizeEstimator.tokens(expression).anyMatch(RegexCompileHangGuard::hasSuchALetter);
     }
 
     private static boolean hasSuchALetter(String token) {

@@ -98,10 +98,10 @@ public record NodeSettingsRewriter(Host from, Host to) {
     }
 
     private String listener(String value) {
-        for (AddressChange change : List.of(
-                new AddressChange(from.address, to.address),
-                new AddressChange(from.outerAddress(), to.outerAddress()),
-                new AddressChange(from.dockerAddress, to.dockerAddress))) {
+        for (NodeAddressEdit change : List.of(
+                new NodeAddressEdit(from.address, to.address),
+                new NodeAddressEdit(from.outerAddress(), to.outerAddress()),
+                new NodeAddressEdit(from.dockerAddress, to.dockerAddress))) {
             if (change.from().isEmpty() || change.inValue(value).equals(value)) {
                 continue;
             }

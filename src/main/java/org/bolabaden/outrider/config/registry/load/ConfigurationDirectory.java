@@ -15,23 +15,23 @@ import java.util.function.Consumer;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.RegistryLoader.Origin;
 import org.bolabaden.outrider.config.registry.load.services.RegistryAssembler;
-import org.bolabaden.outrider.config.registry.load.services.SyncTempFiles;
+import org.bolabaden.outrider.config.registry.load.services.SyncToolFileMatcher;
 import org.bolabaden.outrider.config.registry.load.settings.DistributionSchema;
-import org.bolabaden.outrider.config.registry.load.settings.OutputPathConflictCheck;
-import org.bolabaden.outrider.config.registry.load.settings.WatcherSchema;
-import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
+import org.bolabaden.outrider.config.registry.load.settings.TemplateOutputPathValidator;
+import org.bolabaden.outrider.config.registry.load.settings.NodeSettingsSchema;
+import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.RegistryRightsCheck;
+import org.bolabaden.outrider.config.registry.settings.ServicesYamlPermissionCheck;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
 import org.bolabaden.outrider.config.registry.yaml.EnvironmentOverlay;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
-import org.bolabaden.outrider.config.registry.yaml.FileContext;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FileDecodeSettings;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
-import org.bolabaden.outrider.config.registry.yaml.UnrelatedFileDetector;
+import org.bolabaden.outrider.config.registry.yaml.NonConfigFileDetector;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 import org.bolabaden.outrider.support.files.DirectoryListing;
@@ -44,7 +44,7 @@ public final class ConfigurationDirectory {
     private final Path directory;
     private final Map<String, String> environment;
     // The single file that is being checked, which takes the place of the usual file of its kind.
-    private final Map<FileKind, Path> given;
+    private final Map<ConfigFileKind, Path> given;
     private volatile Set<Path> registryPaths = Set.of();
     private volatile RegistryLoadCache lastGood = RegistryLoadCache.NONE;
 
@@ -58,22 +58,22 @@ public final class ConfigurationDirectory {
         this(directory, environment, Map.of());
     }
 
-    private ConfigurationDirectory(Path directory, Map<String, String> environment, Map<FileKind, Path> given) {
+    private ConfigurationDirectory(Path directory, Map<String, String> environment, Map<ConfigFileKind, Path> given) {
         this.directory = directory;
         this.environment = Map.copyOf(environment);
         this.given = given;
     }
 
     /**
-     * Returns the directory of a file, for checking that file in place of the usual one of its {@link FileKind}. A registry is then
+     * Returns the directory of a file, for checking that file in place of the usual one of its {@link ConfigFileKind}. A registry is then
      * not taken from git, and the other kinds need no registry beside them.
      *
      * @param environment the process's variables, as for the constructor
      */
     public static ConfigurationDirectory ofFile(Path file, Map<String, String> environment) {
         Map<String, String> with = new HashMap<>(environment);
-        FileKind kind = FileKind.of(file);
-        if (kind == FileKind.SERVICES) {
+        ConfigFileKind kind = ConfigFileKind.of(file);
+        if (kind == ConfigFileKind.SERVICES) {
             with.put("OUTRIDER_SOURCE", file.toAbsolutePath().toString());
         }
         return new ConfigurationDirectory(
@@ -169,9 +169,9 @@ public final class ConfigurationDirectory {
      *
      * @throws ConfigurationException with every mistake of the file
      */
-    public Optional<DistributionSettings> distribution() throws ConfigurationException {
+    public Optional<RegistryDistributionSettings> distribution() throws ConfigurationException {
         ErrorCollector mistakes = new ErrorCollector();
-        Optional<DistributionSettings> settings = distribution(mistakes);
+        Optional<RegistryDistributionSettings> settings = distribution(mistakes);
         mistakes.throwIfAny();
         return settings;
     }
@@ -189,10 +189,10 @@ public final class ConfigurationDirectory {
     public List<ConfigurationError> lint(Consumer<Registry> found) {
         ErrorCollector mistakes = new ErrorCollector();
         NodeSettings settings = settings(mistakes);
-        Optional<DistributionSettings> distribution = distribution(mistakes);
+        Optional<RegistryDistributionSettings> distribution = distribution(mistakes);
         boolean settingsAlone = !given.isEmpty()
-                && !given.containsKey(FileKind.SERVICES)
-                && distribution.flatMap(DistributionSettings::git).isEmpty()
+                && !given.containsKey(ConfigFileKind.SERVICES)
+                && distribution.flatMap(RegistryDistributionSettings::git).isEmpty()
                 && Files.notExists(settings.source());
         if (source(settings, distribution).isThere() && !settingsAlone) {
             Registry registry = registry(settings, mistakes).registry();
@@ -219,7 +219,7 @@ public final class ConfigurationDirectory {
     private static void addConflicts(Path place, Set<Path> found) {
         try {
             DirectoryListing.of(place).stream()
-                    .filter(file -> SyncTempFiles.isConflict(file.getFileName().toString()))
+                    .filter(file -> SyncToolFileMatcher.isConflict(file.getFileName().toString()))
                     .forEach(found::add);
         } catch (IOException gone) {
             // The load itself reports a directory that cannot be listed.
@@ -248,12 +248,12 @@ public final class ConfigurationDirectory {
 
     /** Returns where watcher.yaml is, or would be. */
     public Path watcherFile() {
-        return given.getOrDefault(FileKind.WATCHER, FileKind.WATCHER.in(directory));
+        return given.getOrDefault(ConfigFileKind.WATCHER, ConfigFileKind.WATCHER.in(directory));
     }
 
     /** Where distribution.yaml is, or would be. */
     public Path distributionFile() {
-        return given.getOrDefault(FileKind.DISTRIBUTION, FileKind.DISTRIBUTION.in(directory));
+        return given.getOrDefault(ConfigFileKind.DISTRIBUTION, ConfigFileKind.DISTRIBUTION.in(directory));
     }
 
     private NodeSettings settings(ErrorCollector mistakes) {
@@ -264,17 +264,17 @@ public final class ConfigurationDirectory {
                 : SourceFile.read(path, mistakes)
                         .flatMap(file -> settings(file, nothing, mistakes))
                         .orElse(nothing);
-        OutputPathConflictCheck.check(written, directory, mistakes);
-        return WatcherSchema.FORM
+        TemplateOutputPathValidator.check(written, directory, mistakes);
+        return NodeSettingsSchema.FORM
                 .decode(
-                        new EnvironmentOverlay(environment).over(written, WatcherSchema.FORM),
+                        new EnvironmentOverlay(environment).over(written, NodeSettingsSchema.FORM),
                         new DecodeContext(mistakes, ownFile()))
-                .or(() -> WatcherSchema.FORM.decode(nothing, new DecodeContext(new ErrorCollector(), ownFile())))
+                .or(() -> NodeSettingsSchema.FORM.decode(nothing, new DecodeContext(new ErrorCollector(), ownFile())))
                 .orElseThrow(() -> new IllegalStateException("an empty watcher.yaml means the defaults"));
     }
 
-    private FileContext ownFile() {
-        return new FileContext(directory, KnownKeys::has, Optional.empty());
+    private FileDecodeSettings ownFile() {
+        return new FileDecodeSettings(directory, KnownConfigKeys::has, Optional.empty());
     }
 
     /**
@@ -289,13 +289,13 @@ public final class ConfigurationDirectory {
                             + " put a comment in it");
             return Optional.empty();
         }
-        return YamlReader.isBlank(file) ? Optional.of(nothing) : read(file, WatcherSchema.FORM, mistakes);
+        return YamlReader.isBlank(file) ? Optional.of(nothing) : read(file, NodeSettingsSchema.FORM, mistakes);
     }
 
     /** Parses the file. If none of its keys belongs to the schema, it is reported as the wrong kind of file. */
-    private static Optional<Yaml> read(SourceFile file, MappingSchema<?> form, ErrorCollector mistakes) {
-        Optional<Yaml> tree = new YamlReader(mistakes, KnownKeys::has).read(file);
-        if (tree.filter(read -> UnrelatedFileDetector.is(read, form)).isEmpty()) {
+    private static Optional<Yaml> read(SourceFile file, FixedKeyMappingSchema<?> form, ErrorCollector mistakes) {
+        Optional<Yaml> tree = new YamlReader(mistakes, KnownConfigKeys::has).read(file);
+        if (tree.filter(read -> NonConfigFileDetector.is(read, form)).isEmpty()) {
             return tree;
         }
         mistakes.add(SourcePosition.startOf(file.path()), "has no recognised key, expected " + form.expected());
@@ -303,7 +303,7 @@ public final class ConfigurationDirectory {
     }
 
     private LoadedRegistry registry(NodeSettings settings, ErrorCollector mistakes) {
-        RegistrySource source = source(settings, distribution(mistakes));
+        RegistryFileLocator source = source(settings, distribution(mistakes));
         Optional<Path> file = source.file(mistakes);
         if (file.isEmpty()) {
             registryPaths = source.watched();
@@ -329,13 +329,13 @@ public final class ConfigurationDirectory {
         return loaded;
     }
 
-    private RegistrySource source(NodeSettings settings, Optional<DistributionSettings> distribution) {
-        return new RegistrySource(
+    private RegistryFileLocator source(NodeSettings settings, Optional<RegistryDistributionSettings> distribution) {
+        return new RegistryFileLocator(
                 directory,
                 settings,
-                given.containsKey(FileKind.SERVICES)
-                        ? DistributionSettings.NONE
-                        : distribution.orElse(DistributionSettings.NONE));
+                given.containsKey(ConfigFileKind.SERVICES)
+                        ? RegistryDistributionSettings.NONE
+                        : distribution.orElse(RegistryDistributionSettings.NONE));
     }
 
     private RegistryLoader loader(
@@ -343,13 +343,13 @@ public final class ConfigurationDirectory {
         return new RegistryLoader(
                 origin,
                 source,
-                new FileContext(directory, KnownKeys::has, Optional.of(new RegistryRightsCheck(settings.rights()))),
+                new FileDecodeSettings(directory, KnownConfigKeys::has, Optional.of(new ServicesYamlPermissionCheck(settings.rights()))),
                 new RegistryAssembler(settings, mistakes),
                 earlier,
                 mistakes);
     }
 
-    private Optional<DistributionSettings> distribution(ErrorCollector mistakes) {
+    private Optional<RegistryDistributionSettings> distribution(ErrorCollector mistakes) {
         Path path = distributionFile();
         return Files.notExists(path)
                 ? Optional.empty()

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
-import org.bolabaden.outrider.config.registry.yaml.FileContext;
+import org.bolabaden.outrider.config.registry.yaml.FileDecodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 
@@ -20,8 +20,8 @@ public final class HealthCheckParser {
     public static Optional<Check> parse(String text, Check.Schedule schedule) {
         ErrorCollector mistakes = new ErrorCollector();
         Path nowhere = Path.of("");
-        DecodeContext where = new DecodeContext(mistakes, new FileContext(nowhere, KnownKeys::has, Optional.empty()));
-        return new YamlReader(mistakes, KnownKeys::has)
+        DecodeContext where = new DecodeContext(mistakes, new FileDecodeSettings(nowhere, KnownConfigKeys::has, Optional.empty()));
+        return new YamlReader(mistakes, KnownConfigKeys::has)
                 .read(SourceFile.of(nowhere, text.getBytes(StandardCharsets.UTF_8)))
                 .flatMap(tree -> CheckSchema.FORM.decode(tree, where))
                 .filter(_ -> mistakes.none())

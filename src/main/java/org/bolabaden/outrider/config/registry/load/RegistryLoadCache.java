@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.load.services.DecodedServices;
-import org.bolabaden.outrider.config.registry.settings.RegistryRights;
+import org.bolabaden.outrider.config.registry.load.services.ParsedServicesCache;
+import org.bolabaden.outrider.config.registry.settings.ServicesYamlPermissions;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 
 /**
@@ -16,16 +16,16 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  * @param services the finished services
  */
 record RegistryLoadCache(
-        Optional<RegistryRights> rights, Map<Path, DecodedServices> files, Map<ServiceName, Service> services) {
+        Optional<ServicesYamlPermissions> rights, Map<Path, ParsedServicesCache> files, Map<ServiceName, Service> services) {
     static final RegistryLoadCache NONE = new RegistryLoadCache(Optional.empty(), Map.of(), Map.of());
 
     /** Returns this load if it was made with the same rights, and else none. */
-    RegistryLoadCache under(RegistryRights now) {
+    RegistryLoadCache under(ServicesYamlPermissions now) {
         return rights.equals(Optional.of(now)) ? this : NONE;
     }
 
-    DecodedServices of(Path file) {
-        return files.getOrDefault(file, DecodedServices.NONE);
+    ParsedServicesCache of(Path file) {
+        return files.getOrDefault(file, ParsedServicesCache.NONE);
     }
 
     /** Returns the earlier object of a service that has not changed, so that all later comparisons succeed by identity. */

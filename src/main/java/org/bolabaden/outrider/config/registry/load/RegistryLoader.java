@@ -16,20 +16,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.load.services.DecodedServices;
+import org.bolabaden.outrider.config.registry.load.services.ParsedServicesCache;
 import org.bolabaden.outrider.config.registry.load.services.IncludePattern;
 import org.bolabaden.outrider.config.registry.load.services.RawRegistry;
 import org.bolabaden.outrider.config.registry.load.services.RegistryAssembler;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
-import org.bolabaden.outrider.config.registry.settings.RegistryRightsCheck;
+import org.bolabaden.outrider.config.registry.settings.ServicesYamlPermissionCheck;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
-import org.bolabaden.outrider.config.registry.yaml.FileContext;
+import org.bolabaden.outrider.config.registry.yaml.FileDecodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
-import org.bolabaden.outrider.config.registry.yaml.UnrelatedFileDetector;
+import org.bolabaden.outrider.config.registry.yaml.NonConfigFileDetector;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
@@ -61,10 +61,10 @@ public final class RegistryLoader {
     private final Path base;
     private final ErrorCollector mistakes;
     private final RegistryAssembler assembly;
-    private final FileContext context;
+    private final FileDecodeSettings context;
     private final RegistryLoadCache earlier;
-    private final Map<Path, DecodedServices> files = new HashMap<>();
-    private final IncludeWalk walk = new IncludeWalk();
+    private final Map<Path, ParsedServicesCache> files = new HashMap<>();
+    private final IncludedFileFinder walk = new IncludedFileFinder();
     private final Set<Path> begun = new HashSet<>();
     private final Set<Path> watched = new TreeSet<>();
     private final TreeMap<String, byte[]> contents = new TreeMap<>();
@@ -74,7 +74,7 @@ public final class RegistryLoader {
     RegistryLoader(
             Origin origin,
             Path source,
-            FileContext context,
+            FileDecodeSettings context,
             RegistryAssembler assembly,
             RegistryLoadCache earlier,
             ErrorCollector mistakes) {
@@ -97,7 +97,7 @@ public final class RegistryLoader {
 
     /** Returns what the next load can use of this one, which has made that registry. */
     RegistryLoadCache forNextLoad(Registry made) {
-        return new RegistryLoadCache(context.limits().map(RegistryRightsCheck::rights), files, made.services());
+        return new RegistryLoadCache(context.limits().map(ServicesYamlPermissionCheck::rights), files, made.services());
     }
 
     /** Every file that was read or looked for, and every directory where a further one could match. */
@@ -107,7 +107,7 @@ public final class RegistryLoader {
         return all;
     }
 
-    private void read(Path file, MappingSchema<RawRegistry> form, List<Path> chain) {
+    private void read(Path file, FixedKeyMappingSchema<RawRegistry> form, List<Path> chain) {
         watched.add(file);
         Optional<SourceFile> source =
                 assembly.isTooLarge() || isTooLarge() ? Optional.empty() : open(file, chain.isEmpty());
@@ -144,17 +144,17 @@ public final class RegistryLoader {
         return bytes > MAX_MIB << 20 || values > MAX_VALUES;
     }
 
-    private Optional<RawRegistry> decode(SourceFile source, MappingSchema<RawRegistry> form, boolean included) {
+    private Optional<RawRegistry> decode(SourceFile source, FixedKeyMappingSchema<RawRegistry> form, boolean included) {
         ErrorCollector own = new ErrorCollector();
-        Optional<DecodedServices.Shortened> text = source.text(own).map(earlier.of(source.path())::shorten);
+        Optional<ParsedServicesCache.Shortened> text = source.text(own).map(earlier.of(source.path())::shorten);
         Optional<Yaml> tree = text.flatMap(some -> new YamlReader(own, context.keys()).parse(source, some.text()));
         NavigableSet<Integer> linesWithFiles = new TreeSet<>();
         DecodeContext where = new DecodeContext(own, context.telling(place -> linesWithFiles.add(place.line())));
         Optional<RawRegistry> written = tree.flatMap(read -> form.decode(read, where));
         if (written.isPresent() && own.none()) {
-            Optional<DecodedServices> all = text.orElseThrow()
+            Optional<ParsedServicesCache> all = text.orElseThrow()
                     .complete(written.get().services(), tree.orElseThrow().size(), linesWithFiles);
-            values += all.map(DecodedServices::mostValues).orElse(0);
+            values += all.map(ParsedServicesCache::mostValues).orElse(0);
             all.ifPresentOrElse(
                     services -> files.put(source.path(), services),
                     () -> mistakes.add(SourcePosition.startOf(source.path()), "must be read as a whole"));
@@ -163,8 +163,8 @@ public final class RegistryLoader {
         values += tree.map(Yaml::size).orElse(0);
         if (!own.none()
                 && (included
-                        ? UnrelatedFileDetector.isNoPartOf(form, source, tree)
-                        : tree.filter(read -> UnrelatedFileDetector.is(read, form))
+                        ? NonConfigFileDetector.isNoPartOf(form, source, tree)
+                        : tree.filter(read -> NonConfigFileDetector.is(read, form))
                                 .isPresent())) {
             mistakes.add(
                     SourcePosition.startOf(source.path()),

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
-import org.bolabaden.outrider.config.registry.yaml.FileContext;
+import org.bolabaden.outrider.config.registry.yaml.FileDecodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 
@@ -20,11 +20,11 @@ public final class RegistryTextValidator {
      */
     public static Optional<String> mistake(String yaml) {
         ErrorCollector mistakes = new ErrorCollector();
-        new YamlReader(mistakes, KnownKeys::has)
+        new YamlReader(mistakes, KnownConfigKeys::has)
                 .read(SourceFile.of(Path.of(""), yaml.getBytes(StandardCharsets.UTF_8)))
                 .ifPresent(tree -> RegistrySchema.INCLUDED.decode(
                         tree,
-                        new DecodeContext(mistakes, new FileContext(Path.of(""), KnownKeys::has, Optional.empty()))));
+                        new DecodeContext(mistakes, new FileDecodeSettings(Path.of(""), KnownConfigKeys::has, Optional.empty()))));
         return mistakes.sorted().stream().findFirst().map(ConfigurationError::message);
     }
 }

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.files.FileChangeWaiter;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -49,7 +49,7 @@ public final class RegistryWatcher implements Stage {
 
     // The stamps of the last poll, used only by the watcher's thread. The map starts empty, so that the first poll
     // reports a change.
-    private Map<Path, FileStamp> known = Map.of();
+    private Map<Path, FileChangeFingerprint> known = Map.of();
     // The paths that existed at the start. One that has vanished by the first poll also gets time to come back.
     private Set<Path> atStart = Set.of();
     private boolean begun;
@@ -115,7 +115,7 @@ public final class RegistryWatcher implements Stage {
     }
 
     @Override
-    public Stream<Heartbeat> heartbeats() {
+    public Stream<ThreadHeartbeat> heartbeats() {
         return Stream.of(worker.heartbeat());
     }
 
@@ -137,7 +137,7 @@ public final class RegistryWatcher implements Stage {
         if (asked) {
             events.emit(Event.info("reload_requested").reason("SIGHUP: the configuration files are read again"));
         }
-        Map<Path, FileStamp> now = poll();
+        Map<Path, FileChangeFingerprint> now = poll();
         boolean differs = asked || differ(known, now);
         known = differs ? settle(now) : now;
         if (differs) {
@@ -153,9 +153,9 @@ public final class RegistryWatcher implements Stage {
         return earliest.remaining();
     }
 
-    private Map<Path, FileStamp> settle(Map<Path, FileStamp> first) throws InterruptedException {
+    private Map<Path, FileChangeFingerprint> settle(Map<Path, FileChangeFingerprint> first) throws InterruptedException {
         Patience wait = patience.get();
-        Map<Path, FileStamp> last = first;
+        Map<Path, FileChangeFingerprint> last = first;
         Set<Path> there = new HashSet<>(known.isEmpty() ? atStart : present(known));
         Deadline latest = Deadline.after(wait.longest());
         Deadline grace = Deadline.after(wait.grace());
@@ -168,7 +168,7 @@ public final class RegistryWatcher implements Stage {
                 return last;
             }
             Thread.sleep(SETTLING);
-            Map<Path, FileStamp> next = poll();
+            Map<Path, FileChangeFingerprint> next = poll();
             if (differ(last, next)) {
                 quiet = Deadline.after(wait.quiet());
             }
@@ -176,23 +176,23 @@ public final class RegistryWatcher implements Stage {
         }
     }
 
-    private static Set<Path> present(Map<Path, FileStamp> look) {
+    private static Set<Path> present(Map<Path, FileChangeFingerprint> look) {
         return look.entrySet().stream()
-                .filter(entry -> !entry.getValue().equals(FileStamp.MISSING))
+                .filter(entry -> !entry.getValue().equals(FileChangeFingerprint.MISSING))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
 
-    private Map<Path, FileStamp> poll() {
-        Map<Path, FileStamp> stamps = new HashMap<>();
-        watched.get().forEach(path -> stamps.put(path, FileStamp.of(path)));
+    private Map<Path, FileChangeFingerprint> poll() {
+        Map<Path, FileChangeFingerprint> stamps = new HashMap<>();
+        watched.get().forEach(path -> stamps.put(path, FileChangeFingerprint.of(path)));
         return stamps;
     }
 
-    private static boolean differ(Map<Path, FileStamp> before, Map<Path, FileStamp> after) {
+    private static boolean differ(Map<Path, FileChangeFingerprint> before, Map<Path, FileChangeFingerprint> after) {
         return !before.keySet().equals(after.keySet())
                 || after.entrySet().stream()
-                        .anyMatch(entry -> before.getOrDefault(entry.getKey(), FileStamp.MISSING)
+                        .anyMatch(entry -> before.getOrDefault(entry.getKey(), FileChangeFingerprint.MISSING)
                                 .differs(entry.getValue()));
     }
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
 import org.bolabaden.outrider.config.registry.load.settings.DistributionSchema;
-import org.bolabaden.outrider.config.registry.load.settings.WatcherSchema;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.load.settings.NodeSettingsSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 
 /** The JSON Schemas (draft 2020-12) of the files that users write, made from the descriptions that decode them. */
 public final class SchemaPrinter {
@@ -22,17 +22,17 @@ public final class SchemaPrinter {
      * @param name the file's name without its extension
      */
     public static Optional<String> of(String name) {
-        Optional<MappingSchema<?>> form =
+        Optional<FixedKeyMappingSchema<?>> form =
                 switch (name) {
                     case "services" -> Optional.of(RegistrySchema.ROOT);
-                    case "watcher" -> Optional.of(WatcherSchema.FORM);
+                    case "watcher" -> Optional.of(NodeSettingsSchema.FORM);
                     case "distribution" -> Optional.of(DistributionSchema.FORM);
                     default -> Optional.empty();
                 };
         return form.map(described -> complete(name, described).toPrettyString() + "\n");
     }
 
-    private static ObjectNode complete(String name, MappingSchema<?> form) {
+    private static ObjectNode complete(String name, FixedKeyMappingSchema<?> form) {
         ObjectNode schema = JsonNodeFactory.instance.objectNode();
         schema.put("$schema", "https://json-schema.org/draft/2020-12/schema");
         schema.put("title", name + ".yaml of Outrider");

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -30,13 +30,13 @@ import org.bolabaden.outrider.support.names.HostName;
 public record DiscoveredRoute(
         String router,
         String rule,
-        ClaimedHost host,
+        HostNameOrWildcard host,
         String askedName,
         String path,
         GuardMiddlewareKind guard,
         boolean http2,
         boolean sticky,
-        List<EntryPointForwarding> variants,
+        List<RouteForwardingPlan> variants,
         EntryPoints here,
         Instant since,
         List<NodeName> apart,

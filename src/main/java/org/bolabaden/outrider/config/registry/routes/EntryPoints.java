@@ -15,8 +15,8 @@ public record EntryPoints(Optional<String> secure, Optional<String> plain, boole
     public static final EntryPoints UNKNOWN = new EntryPoints(Optional.empty(), Optional.empty(), false, false);
 
     /** Returns the name of Traefik's entry point for HTTP or HTTPS; empty if there is none or it is unknown. */
-    public Optional<String> of(EdgeScheme scheme) {
-        return scheme == EdgeScheme.HTTPS ? secure : plain;
+    public Optional<String> of(EntryPointScheme scheme) {
+        return scheme == EntryPointScheme.HTTPS ? secure : plain;
     }
 
     public boolean isKnown() {

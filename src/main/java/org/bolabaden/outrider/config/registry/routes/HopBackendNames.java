@@ -15,7 +15,7 @@ public final class HopBackendNames {
     private HopBackendNames() {}
 
     /** Returns the name of the HAProxy backend that leads to one node. */
-    public static String ofNode(NodeName node, EdgeScheme scheme, boolean http2) {
+    public static String ofNode(NodeName node, EntryPointScheme scheme, boolean http2) {
         return PREFIX + "node:" + node.value() + ":" + scheme.word() + (http2 ? ":h2" : "");
     }
 
@@ -30,22 +30,22 @@ public final class HopBackendNames {
     }
 
     /** Returns the name of the HAProxy backend that balances over the owners of one service. */
-    public static String ofPool(ServiceName service, EdgeScheme scheme) {
+    public static String ofPool(ServiceName service, EntryPointScheme scheme) {
         return byHost(scheme) + service.value();
     }
 
     /** Returns the name of the HAProxy backend that leads a sticky service's visitors to the node of their cookie, or to this one. */
-    public static String ofSessions(ServiceName service, EdgeScheme scheme) {
+    public static String ofSessions(ServiceName service, EntryPointScheme scheme) {
         return PREFIX + "sticky:" + scheme.word() + ":" + service.value();
     }
 
     /** Returns the name of the HAProxy backend that spreads the visitors of this node's busy copy over all copies. */
-    public static String ofShare(ServiceName service, EdgeScheme scheme) {
+    public static String ofShare(ServiceName service, EntryPointScheme scheme) {
         return PREFIX + "share:" + scheme.word() + ":" + service.value();
     }
 
     /** Returns the name of the HAProxy backend for the WebSockets of a {@code one-at-a-time} service. The template derives it likewise. */
-    public static String ofWebSockets(ServiceName service, EdgeScheme scheme) {
+    public static String ofWebSockets(ServiceName service, EntryPointScheme scheme) {
         return ofPool(service, scheme) + ":websockets";
     }
 
@@ -55,7 +55,7 @@ public final class HopBackendNames {
     }
 
     /** Returns the prefix of a pool's name, to which HAProxy appends the request's host. */
-    public static String byHost(EdgeScheme scheme) {
+    public static String byHost(EntryPointScheme scheme) {
         return PREFIX + "pool:" + scheme.word() + ":";
     }
 

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -60,7 +60,7 @@ public record NodeForwardingConfig(
     }
 
     /** Returns this node's entry point as one more owner of the route; empty if its copy never shares the visitors of that scheme. */
-    public Optional<Target> wayBack(ServiceName service, EdgeScheme scheme) {
+    public Optional<Target> wayBack(ServiceName service, EntryPointScheme scheme) {
         return waysBack.getOrDefault(service, List.of()).stream()
                 .filter(own -> own.scheme() == scheme)
                 .findFirst();
@@ -84,7 +84,7 @@ public record NodeForwardingConfig(
             List<String> nodes,
             List<Target> targets,
             List<Target> ownTargets,
-            List<EdgeScheme> ownProven) {
+            List<EntryPointScheme> ownProven) {
         public Listener {
             nodes = List.copyOf(nodes);
             targets = List.copyOf(targets);
@@ -92,19 +92,19 @@ public record NodeForwardingConfig(
             ownProven = List.copyOf(ownProven);
         }
 
-        public Optional<Target> own(EdgeScheme scheme) {
+        public Optional<Target> own(EntryPointScheme scheme) {
             return ownTargets.stream().filter(own -> own.scheme() == scheme).findFirst();
         }
 
         /** Returns the entry points of all nodes for that scheme, including this node's. */
-        public List<Target> all(EdgeScheme scheme) {
+        public List<Target> all(EntryPointScheme scheme) {
             return Stream.concat(ownTargets.stream(), targets.stream())
                     .filter(target -> target.scheme() == scheme)
                     .toList();
         }
 
         /** Returns true if the WebSockets for this node's own copy of a route can go through HAProxy. */
-        public boolean leadsBack(EntryPointForwarding variant) {
+        public boolean leadsBack(RouteForwardingPlan variant) {
             return ownProven.contains(variant.scheme()) && variant.above().isPresent();
         }
 
@@ -125,7 +125,7 @@ public record NodeForwardingConfig(
      * @param edge the entry point's URL, as that node advertises it
      * @param address its IP address and port
      */
-    public record Target(NodeName node, EdgeScheme scheme, URI edge, Endpoint address) {}
+    public record Target(NodeName node, EntryPointScheme scheme, URI edge, Endpoint address) {}
 
     /**
      * A route of another node whose requests this node refuses.
@@ -133,9 +133,9 @@ public record NodeForwardingConfig(
      * @param rule the route's rule for this host only, in the syntax of Traefik 3
      * @param tlsOptions the owner's TLS options, if they are not the default ones and no router of this node names the host
      */
-    public record Closed(ClaimedHost host, String rule, EdgeScheme scheme, int priority, Optional<String> tlsOptions) {
+    public record Closed(HostNameOrWildcard host, String rule, EntryPointScheme scheme, int priority, Optional<String> tlsOptions) {
         /** Refuses requests, and leaves the host's TLS options alone. */
-        public Closed(ClaimedHost host, String rule, EdgeScheme scheme, int priority) {
+        public Closed(HostNameOrWildcard host, String rule, EntryPointScheme scheme, int priority) {
             this(host, rule, scheme, priority, Optional.empty());
         }
     }

@@ -67,15 +67,15 @@ final class ConfigurationEvents {
      * @param before the registry in force until now; empty at the start
      */
     void stay(
-            RegistryDecision.Stay stay,
+            RegistryReloadDecision.Stay stay,
             Optional<PinnedRegistry> pinned,
             Optional<Registry> before,
             NodeSettings settings) {
         List<Event> news = new ArrayList<>();
         switch (stay) {
-            case RegistryDecision.RolledBack back -> fault = "";
-            case RegistryDecision.Hold hold -> held(hold, settings.source()).ifPresent(news::add);
-            case RegistryDecision.Reject reject -> rejected(reject).ifPresent(news::add);
+            case RegistryReloadDecision.RolledBack back -> fault = "";
+            case RegistryReloadDecision.Hold hold -> held(hold, settings.source()).ifPresent(news::add);
+            case RegistryReloadDecision.Reject reject -> rejected(reject).ifPresent(news::add);
         }
         if (pinned.isPresent()) {
             rolledBack(
@@ -107,7 +107,7 @@ final class ConfigurationEvents {
                         .reason(text));
     }
 
-    private Optional<Event> rejected(RegistryDecision.Reject reject) {
+    private Optional<Event> rejected(RegistryReloadDecision.Reject reject) {
         String mistakes = reject.mistakes().errors().stream()
                 .map(ConfigurationError::toString)
                 .collect(Collectors.joining("; "));
@@ -116,7 +116,7 @@ final class ConfigurationEvents {
         return fault(mistakes, Event.error("registry_rejected").reason(mistakes + "; " + stays));
     }
 
-    private Optional<Event> held(RegistryDecision.Hold hold, Path source) {
+    private Optional<Event> held(RegistryReloadDecision.Hold hold, Path source) {
         String text = source + ": version " + hold.version() + " needs confirmation, because "
                 + hold.change().why()
                 + "; if that is intended, set 'allow_shrink: true' in services.yaml, or run 'outrider render --allow-shrink'";

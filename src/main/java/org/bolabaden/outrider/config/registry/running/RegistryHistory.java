@@ -131,7 +131,7 @@ public final class RegistryHistory {
                 .map(last -> new PinnedRegistry(last, pin.overrides())));
     }
 
-    private Optional<Stored> find(PinFile pin) {
+    private Optional<Stored> find(RollbackPinFile pin) {
         Optional<Stored> found = readable().stream()
                 .filter(stored -> stored.number() == pin.generation())
                 .findFirst();
@@ -155,7 +155,7 @@ public final class RegistryHistory {
      */
     public SavedRegistry rollback(int steps, NodeSettings settings) throws RollbackException {
         List<Stored> own = readable();
-        Optional<PinFile> before = pin().filter(pin -> indexOf(own, pin) >= 0);
+        Optional<RollbackPinFile> before = pin().filter(pin -> indexOf(own, pin) >= 0);
         int current = before.map(pin -> indexOf(own, pin)).orElse(0);
         int older = Math.max(0, own.size() - 1 - current);
         if (steps < 1 || steps > older) {
@@ -169,9 +169,9 @@ public final class RegistryHistory {
             throw new RollbackException(target.at()
                     + ": is damaged, so nothing was changed; 'outrider rollback --list' shows" + " what else is kept");
         }
-        String overrides = before.map(PinFile::overrides).orElse(own.getFirst().version());
+        String overrides = before.map(RollbackPinFile::overrides).orElse(own.getFirst().version());
         try {
-            new PinFile(target.number(), overrides).write(pinFile());
+            new RollbackPinFile(target.number(), overrides).write(pinFile());
         } catch (IOException refused) {
             throw new RollbackException(pinFile() + ": cannot be written: " + reason(refused)
                     + "; run this as the sidecar's user, and check that the disk has free space");
@@ -196,9 +196,9 @@ public final class RegistryHistory {
         }
     }
 
-    private Optional<PinFile> pin() {
+    private Optional<RollbackPinFile> pin() {
         try {
-            return PinFile.read(pinFile());
+            return RollbackPinFile.read(pinFile());
         } catch (IOException damaged) {
             warn(UNREADABLE, damaged, LOST_PIN);
             return Optional.empty();
@@ -236,7 +236,7 @@ public final class RegistryHistory {
 
     private void deleteOldest() throws IOException {
         List<Stored> all = new ArrayList<>(store.list());
-        int pinned = pin().map(PinFile::generation).orElse(0);
+        int pinned = pin().map(RollbackPinFile::generation).orElse(0);
         for (Stored old : all.subList(Math.min(KEPT, all.size()), all.size())) {
             if (old.number() != pinned) {
                 store.remove(old);
@@ -257,7 +257,7 @@ public final class RegistryHistory {
                 : fault.getClass().getSimpleName();
     }
 
-    private static int indexOf(List<Stored> own, PinFile pin) {
+    private static int indexOf(List<Stored> own, RollbackPinFile pin) {
         return IntStream.range(0, own.size())
                 .filter(i -> own.get(i).number() == pin.generation())
                 .findFirst()

@@ -12,14 +12,14 @@ import org.bolabaden.outrider.support.observe.Version;
 public final class RegistryMetrics {
     private RegistryMetrics() {}
 
-    public static void register(RegistryStage registry, MeterRegistry meters) {
+    public static void register(RegistryReloadStage registry, MeterRegistry meters) {
         Gauge.builder("outrider.build.info", () -> 1)
                 .description("1; the version is in the label.")
                 .tag("version", Version.number())
                 .register(meters);
-        loads(meters, registry, "success", RegistryStage::loads);
-        loads(meters, registry, "failure", RegistryStage::rejections);
-        loads(meters, registry, "held", RegistryStage::holds);
+        loads(meters, registry, "success", RegistryReloadStage::loads);
+        loads(meters, registry, "failure", RegistryReloadStage::rejections);
+        loads(meters, registry, "held", RegistryReloadStage::holds);
         Gauge.builder(
                         "outrider.registry.serving.last.good",
                         registry,
@@ -38,9 +38,9 @@ public final class RegistryMetrics {
 
     private static void loads(
             MeterRegistry meters,
-            RegistryStage registry,
+            RegistryReloadStage registry,
             String result,
-            java.util.function.ToLongFunction<RegistryStage> count) {
+            java.util.function.ToLongFunction<RegistryReloadStage> count) {
         FunctionCounter.builder("outrider.registry.loads", registry, stage -> (double) count.applyAsLong(stage))
                 .description("Readings of services.yaml, by result.")
                 .tag("result", result)

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.load.advice.SecretPaths;
-import org.bolabaden.outrider.support.files.PrivateFiles;
+import org.bolabaden.outrider.support.files.OwnerOnlyPermissions;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
@@ -33,7 +33,7 @@ public final class SecretFileWarnings implements Stage {
     /** Makes the files in the state directory private, and warns if some remain readable by all users. */
     @Override
     public void start() {
-        PrivateFiles.closeState(stateDirectory)
+        OwnerOnlyPermissions.closeState(stateDirectory)
                 .filter(SecretFile::isExposed)
                 .ifPresent(open -> events.emit(Event.warn("secret_exposed")
                         .reason("state_dir: " + open

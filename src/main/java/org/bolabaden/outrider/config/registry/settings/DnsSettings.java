@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.checks.StatusRanges;
+import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -141,5 +141,5 @@ public record DnsSettings(
      * @param status the status codes that pass; empty for any
      * @param after how long the check must fail before the records are removed
      */
-    public record EdgeCheck(Optional<URI> url, Optional<String> host, Optional<StatusRanges> status, Duration after) {}
+    public record EdgeCheck(Optional<URI> url, Optional<String> host, Optional<HttpStatusRanges> status, Duration after) {}
 }

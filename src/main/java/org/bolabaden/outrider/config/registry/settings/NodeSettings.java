@@ -50,7 +50,7 @@ public record NodeSettings(
         List<NotificationReceiver> receivers,
         Optional<DnsSettings> dns,
         Path stateDir,
-        Optional<RegistryRights> registryMay,
+        Optional<ServicesYamlPermissions> registryMay,
         Optional<DiscoverySettings> discovery,
         Optional<StatusPageSettings> statusPage,
         Optional<CertificateSettings> certificates) {
@@ -62,8 +62,8 @@ public record NodeSettings(
     }
 
     /** Returns what the registry may do on this node besides naming services. The default is everything. */
-    public RegistryRights rights() {
-        return registryMay.orElse(RegistryRights.EVERYTHING);
+    public ServicesYamlPermissions rights() {
+        return registryMay.orElse(ServicesYamlPermissions.EVERYTHING);
     }
 
     /** Returns the UNIX socket over which commands reach the sidecar, or empty if they use only {@code api.listen}. */
@@ -153,8 +153,8 @@ public record NodeSettings(
             double jitter,
             int maxConcurrent,
             boolean passive,
-            HealthRules judgement,
-            PoolRules pool,
+            HealthCheckDampingSettings judgement,
+            LoadBalancingSettings pool,
             Optional<SiteProbeSettings> frontDoor) {
         public static final HealthChecks DEFAULT = new HealthChecks(
                 new Check.Schedule(Duration.ofSeconds(2), Duration.ofMillis(500)),
@@ -164,8 +164,8 @@ public record NodeSettings(
                 0.2,
                 1024,
                 true,
-                HealthRules.DEFAULT,
-                PoolRules.DEFAULT,
+                HealthCheckDampingSettings.DEFAULT,
+                LoadBalancingSettings.DEFAULT,
                 Optional.of(SiteProbeSettings.DEFAULT));
 
         /**
@@ -319,7 +319,7 @@ public record NodeSettings(
             Optional<Endpoint> agentCheck,
             Optional<ApiTls> tls,
             List<String> hosts,
-            CommandSocket socket) {
+            CliSocketSetting socket) {
         public static final Api DEFAULT = new Api(
                 new Endpoint("127.0.0.1", 9180),
                 Optional.empty(),
@@ -327,7 +327,7 @@ public record NodeSettings(
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                new CommandSocket.InStateDirectory());
+                new CliSocketSetting.InStateDirectory());
 
         public Api {
             hosts = List.copyOf(hosts);
@@ -359,7 +359,7 @@ public record NodeSettings(
             Optional<Path> tokenFile,
             Optional<Path> caFile,
             Optional<HealthCheckTlsSettings.Credentials> credentials,
-            Optional<PeerStore> store,
+            Optional<SharedStoreSettings> store,
             int observers) {
         public static final Peers DEFAULT = new Peers(
                 List.of(),

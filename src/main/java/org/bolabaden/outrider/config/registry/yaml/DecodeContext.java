@@ -11,7 +11,7 @@ import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
  * @param mistakes collects what is wrong in the files
  * @param file the settings that apply to the whole file
  */
-public record DecodeContext(String path, ErrorCollector mistakes, FileContext file) {
+public record DecodeContext(String path, ErrorCollector mistakes, FileDecodeSettings file) {
     // BEGIN and END, which no key contains, mark a user-chosen key in a path. Whether the key is safe to show is
     // decided only when a mistake is reported, because most registries are valid, and large.
     private static final char BEGIN = '\u0002';
@@ -19,7 +19,7 @@ public record DecodeContext(String path, ErrorCollector mistakes, FileContext fi
     private static final Pattern CHOSEN = Pattern.compile(BEGIN + "([^" + END + "]*)" + END);
 
     /** Creates the context for the root of a file. */
-    public DecodeContext(ErrorCollector mistakes, FileContext file) {
+    public DecodeContext(ErrorCollector mistakes, FileDecodeSettings file) {
         this("", mistakes, file);
     }
 

@@ -22,11 +22,11 @@ public final class EnvironmentOverlay {
     }
 
     /** Returns the file's mapping with the values that environment variables override. */
-    public Yaml over(Yaml file, MappingSchema<?> form) {
+    public Yaml over(Yaml file, FixedKeyMappingSchema<?> form) {
         return file instanceof Yaml.Mapping mapping ? over(mapping, form, PREFIX) : file;
     }
 
-    private Yaml.Mapping over(Yaml.Mapping mapping, MappingSchema<?> form, String prefix) {
+    private Yaml.Mapping over(Yaml.Mapping mapping, FixedKeyMappingSchema<?> form, String prefix) {
         List<Yaml.Entry> entries = new ArrayList<>(mapping.entries());
         for (Key<?> key : form.keys()) {
             String variable = prefix + "_" + key.name().toUpperCase(Locale.ROOT).replace('-', '_');
@@ -41,15 +41,15 @@ public final class EnvironmentOverlay {
 
     private Optional<Yaml> replacement(Schema<?> form, Optional<Yaml> written, String variable) {
         return switch (form) {
-            case LocatedSchema<?, ?> located -> replacement(located.form(), written, variable);
+            case PositionAwareSchema<?, ?> located -> replacement(located.form(), written, variable);
             case ScalarSchema<?> scalar ->
                 Optional.ofNullable(environment.get(variable))
                         .filter(text -> !text.isEmpty())
                         .map(text -> value(text, variable));
             case OneOrListSchema<?> list -> replacement(list.one(), written, variable);
-            case EitherSchema<?> either ->
+            case ScalarOrMappingSchema<?> either ->
                 replacement(either.brief(), written, variable).or(() -> replacement(either.full(), written, variable));
-            case MappingSchema<?> inner -> {
+            case FixedKeyMappingSchema<?> inner -> {
                 SourcePosition place = SourcePosition.startOf(Path.of(variable));
                 Yaml below = written.orElse(new Yaml.Mapping(place, List.of()));
                 yield below instanceof Yaml.Mapping mapping

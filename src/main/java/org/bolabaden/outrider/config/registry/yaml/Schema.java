@@ -28,7 +28,7 @@ public interface Schema<T> {
      * reporting a mistake.
      */
     default <R> Schema<R> then(BiFunction<Located<T>, DecodeContext, Optional<R>> make) {
-        return new LocatedSchema<>(this, make);
+        return new PositionAwareSchema<>(this, make);
     }
 
     /** Returns a schema whose values keep their position in the file. */

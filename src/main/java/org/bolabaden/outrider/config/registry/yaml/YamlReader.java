@@ -46,7 +46,7 @@ public record YamlReader(ErrorCollector mistakes, Predicate<String> keys) {
         ErrorCollector inValues = new ErrorCollector();
         try {
             Optional<Yaml> root = new YamlComposer<>(
-                            text, new JsonSchema(), MAX_VALUES, new TreeBuilder(file.path(), inValues))
+                            text, new JsonSchema(), MAX_VALUES, new YamlTreeBuilder(file.path(), inValues))
                     .document();
             if (root.isEmpty()) {
                 mistakes.add(SourcePosition.startOf(file.path()), "the file is empty, expected a mapping");
@@ -69,15 +69,15 @@ public record YamlReader(ErrorCollector mistakes, Predicate<String> keys) {
         } catch (YamlEngineException malformed) {
             mistakes.add(
                     SourcePosition.startOf(file.path()),
-                    "not valid YAML: " + ParserMessages.of(String.valueOf(malformed.getMessage())));
+                    "not valid YAML: " + ParserMessageRedactor.of(String.valueOf(malformed.getMessage())));
         }
         return Optional.empty();
     }
 
     private static String sentence(MarkedYamlEngineException malformed) {
         String context = malformed.getContext();
-        return ParserMessages.of(malformed.getProblem())
-                + (context == null || context.isEmpty() ? "" : ", " + ParserMessages.of(context));
+        return ParserMessageRedactor.of(malformed.getProblem())
+                + (context == null || context.isEmpty() ? "" : ", " + ParserMessageRedactor.of(context));
     }
 
     private static SourcePosition place(SourceFile file, Optional<Mark> mark) {

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.EdgeState;
-import org.bolabaden.outrider.fleet.discovery.links.EdgeStateListener;
-import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
+import org.bolabaden.outrider.fleet.discovery.links.TraefikReachability;
+import org.bolabaden.outrider.fleet.discovery.links.TraefikReachabilityListener;
+import org.bolabaden.outrider.fleet.discovery.links.TraefikReachabilityMonitor;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -19,21 +19,21 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * so it stays the owner of its host names. A silent node is dead when two connections in a row to its Traefik have
  * failed. Thread-safe, and never blocks.
  */
-final class DeadNodeDetector implements EdgeStateListener {
-    private final EdgeWatcher edges;
+final class DeadNodeDetector implements TraefikReachabilityListener {
+    private final TraefikReachabilityMonitor edges;
     private final InstantSource clock;
     private final Runnable changed;
     private final Map<NodeName, Silent> silent = new HashMap<>();
     private volatile Map<NodeName, Instant> dead;
 
-    private record Silent(LivenessTarget target, NodeLiveness liveness) {}
+    private record Silent(NodeLivenessProbeTarget target, NodeLiveness liveness) {}
 
     /**
      * Starts with the dead nodes that an earlier process knew.
      *
      * @param changed is run when the set of dead nodes has changed
      */
-    DeadNodeDetector(Map<NodeName, Instant> known, EdgeWatcher edges, InstantSource clock, Runnable changed) {
+    DeadNodeDetector(Map<NodeName, Instant> known, TraefikReachabilityMonitor edges, InstantSource clock, Runnable changed) {
         this.dead = Map.copyOf(known);
         this.edges = edges;
         this.clock = clock;
@@ -50,10 +50,10 @@ final class DeadNodeDetector implements EdgeStateListener {
      *
      * @param targets the address to try for every other node of the fleet
      */
-    synchronized void follow(PeerReachability contact, Map<NodeName, LivenessTarget> targets) {
+    synchronized void follow(PeerReachability contact, Map<NodeName, NodeLivenessProbeTarget> targets) {
         silent.keySet().removeIf(node -> !contact.silent().containsKey(node) || !targets.containsKey(node));
         contact.silent().forEach((node, heard) -> {
-            LivenessTarget target = targets.get(node);
+            NodeLivenessProbeTarget target = targets.get(node);
             Silent known = silent.get(node);
             if (target != null) {
                 silent.put(node, new Silent(target, known == null ? new NodeLiveness(heard, 0) : known.liveness()));
@@ -69,11 +69,11 @@ final class DeadNodeDetector implements EdgeStateListener {
     }
 
     @Override
-    public synchronized Duration checked(Endpoint edge, EdgeState state) {
+    public synchronized Duration checked(Endpoint edge, TraefikReachability state) {
         Map<NodeName, Instant> next = new HashMap<>(dead);
         Duration pause = NodeLiveness.WHILE_CERTAIN;
         for (Map.Entry<NodeName, Silent> node : silent.entrySet()) {
-            LivenessTarget target = node.getValue().target();
+            NodeLivenessProbeTarget target = node.getValue().target();
             if (!target.address().equals(edge)) {
                 continue;
             }

@@ -6,19 +6,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.BrokenLinkDetector;
-import org.bolabaden.outrider.fleet.discovery.links.EntryPointProbes;
+import org.bolabaden.outrider.fleet.discovery.links.PeerEntryPointProber;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
-import org.bolabaden.outrider.fleet.discovery.links.ListenerProbes;
+import org.bolabaden.outrider.fleet.discovery.links.HaproxyForwardingProber;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikForwardingSettings;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Says what this node has to test and to watch of its hops. Pure. */
-record HopProbeTargets(HopSelector choices) {
+record HopProbeTargets(ForwardingMethodSelector choices) {
     /** Describes the other nodes for the {@link BrokenLinkDetector}. */
     Map<NodeName, BrokenLinkDetector.Other> linked() {
         Map<NodeName, BrokenLinkDetector.Other> others = new TreeMap<>();
@@ -28,10 +28,10 @@ record HopProbeTargets(HopSelector choices) {
                                 node,
                                 new BrokenLinkDetector.Other(
                                         edge,
-                                        nodeOffers.facts().map(TraefikEdgeSettings::links),
+                                        nodeOffers.facts().map(TraefikForwardingSettings::links),
                                         choices.known()
                                                 .through()
-                                                .contains(new NodeEntryPoint(node, EdgeScheme.HTTPS))))));
+                                                .contains(new NodeEntryPoint(node, EntryPointScheme.HTTPS))))));
         others.remove(choices.self());
         return others;
     }
@@ -40,25 +40,25 @@ record HopProbeTargets(HopSelector choices) {
      * Returns the entry points that this node has to test. A node without a direct link is left out, so
      * that it is tested anew as soon as the link is back.
      */
-    Map<NodeEntryPoint, EntryPointProbes.Request> ownerQuestions() {
-        Map<NodeEntryPoint, EntryPointProbes.Request> questions = new TreeMap<>();
+    Map<NodeEntryPoint, PeerEntryPointProber.Request> ownerQuestions() {
+        Map<NodeEntryPoint, PeerEntryPointProber.Request> questions = new TreeMap<>();
         Stream.concat(choices.entryPoints(), new LoopbackProxyHop(choices).entryPoints())
                 .filter(entryPoint -> !isMissing(entryPoint.node()))
                 .forEach(entryPoint -> choices.address(entryPoint)
                         .ifPresent(address -> questions.put(
                                 entryPoint,
-                                new EntryPointProbes.Request(
+                                new PeerEntryPointProber.Request(
                                         address,
                                         choices.offersOf(entryPoint)
                                                 .facts()
-                                                .filter(TraefikEdgeSettings::provable)
+                                                .filter(TraefikForwardingSettings::provable)
                                                 .map(facts ->
                                                         facts.entryPoints().get(entryPoint.scheme()))
                                                 .map(Object::toString),
                                         choices.areSetUpForProxy(entryPoint),
                                         choices.offersOf(entryPoint)
                                                 .facts()
-                                                .filter(TraefikEdgeSettings::quiet)
+                                                .filter(TraefikForwardingSettings::quiet)
                                                 .isPresent()))));
         return questions;
     }
@@ -74,7 +74,7 @@ record HopProbeTargets(HopSelector choices) {
      * Returns what to test through this node's own Traefik and HAProxy: the other nodes' entry points that accept the
      * PROXY header according to {@code results}, each with its host names.
      */
-    ListenerProbes.Request listenerQuestion(Endpoint bind, Map<NodeEntryPoint, HopProbeResult> results) {
+    HaproxyForwardingProber.Request listenerQuestion(Endpoint bind, Map<NodeEntryPoint, HopProbeResult> results) {
         Map<NodeEntryPoint, List<String>> hosts = new TreeMap<>();
         choices.entryPoints()
                 .filter(entryPoint -> choices.wantsProxy(entryPoint)
@@ -90,7 +90,7 @@ record HopProbeTargets(HopSelector choices) {
                                 // tried.
                                 .sorted(Comparator.comparing(
                                         route -> route.host().isPattern()))
-                                .map(OfferedRoute::askedName)
+                                .map(AdvertisedRoute::askedName)
                                 .distinct()
                                 .toList()));
         if (!hosts.isEmpty()) {
@@ -103,6 +103,6 @@ record HopProbeTargets(HopSelector choices) {
                 .flatMap(edge -> Stream.concat(
                         choices.resolved(edge).stream(), Stream.of(new Endpoint("127.0.0.1", edge.port()))))
                 .toList();
-        return new ListenerProbes.Request(bind, choices.known().key(), ownEdges, hosts);
+        return new HaproxyForwardingProber.Request(bind, choices.known().key(), ownEdges, hosts);
     }
 }

@@ -14,18 +14,18 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
-import org.bolabaden.outrider.fleet.discovery.links.EntryPointProbes;
+import org.bolabaden.outrider.fleet.discovery.links.TraefikReachabilityMonitor;
+import org.bolabaden.outrider.fleet.discovery.links.PeerEntryPointProber;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
-import org.bolabaden.outrider.fleet.discovery.links.HopsFile;
-import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.links.ListenerProbes;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshotFile;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.links.HaproxyForwardingProber;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.links.NodeNameResolver;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.PeerEdgeAddressCheck;
-import org.bolabaden.outrider.health.budget.EdgeProbeBudgets;
-import org.bolabaden.outrider.support.files.StateWriter;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.PeerTraefikUrlValidator;
+import org.bolabaden.outrider.health.budget.TraefikProbeRateLimiters;
+import org.bolabaden.outrider.support.files.MonitoredStateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
@@ -34,7 +34,7 @@ import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /**
- * Tests this node's connections to the other nodes, and saves the results as {@link KnownHops}. It has its own thread,
+ * Tests this node's connections to the other nodes, and saves the results as {@link HopProbeSnapshot}. It has its own thread,
  * because a test may wait for a dead node.
  */
 final class HopProber implements AutoCloseable {
@@ -44,24 +44,24 @@ final class HopProber implements AutoCloseable {
     private static final int KEY_BYTES = 16;
 
     private final Supplier<Configuration> files;
-    private final Supplier<Map<NodeName, NodeOffers>> offers;
+    private final Supplier<Map<NodeName, NodeRouteAdvertisement>> offers;
     private final Runnable changed;
-    private final HopsFile disk;
-    private final StateWriter stateWriter;
+    private final HopProbeSnapshotFile disk;
+    private final MonitoredStateWriter stateWriter;
     private final PeriodicWorker worker;
-    private volatile KnownHops known;
+    private volatile HopProbeSnapshot known;
 
     // The fields below are used only by the worker's thread.
     private final String key;
     private final NodeNameResolver names;
-    private final EdgeProbeBudgets budgets;
-    private final EntryPointProbes owners;
+    private final TraefikProbeRateLimiters budgets;
+    private final PeerEntryPointProber owners;
     // These two take a time that grows with the square of the number of nodes.
     private final MemoizedResult<Set<String>> hosts = new MemoizedResult<>();
     private final MemoizedResult<Requests> questions = new MemoizedResult<>();
-    private ListenerProbes listener;
+    private HaproxyForwardingProber listener;
 
-    private record Requests(HopProbeTargets all, Map<NodeEntryPoint, EntryPointProbes.Request> ofOwners) {}
+    private record Requests(HopProbeTargets all, Map<NodeEntryPoint, PeerEntryPointProber.Request> ofOwners) {}
 
     /**
      * Restores the saved results of the connection tests to other nodes. Runs no test until it is started.
@@ -72,24 +72,24 @@ final class HopProber implements AutoCloseable {
      */
     HopProber(
             Supplier<Configuration> files,
-            Supplier<Map<NodeName, NodeOffers>> offers,
+            Supplier<Map<NodeName, NodeRouteAdvertisement>> offers,
             Path stateDirectory,
             Optional<String> renderedKey,
-            EdgeWatcher edges,
+            TraefikReachabilityMonitor edges,
             Runnable changed,
             EventSink events) {
         this.files = files;
         this.offers = offers;
         this.changed = changed;
-        this.disk = HopsFile.in(stateDirectory);
-        this.stateWriter = new StateWriter(
+        this.disk = HopProbeSnapshotFile.in(stateDirectory);
+        this.stateWriter = new MonitoredStateWriter(
                 events, "after a restart, forwarding to the other nodes would have to be probed" + " again");
         this.known = disk.read();
         this.key = known.key().isEmpty() ? renderedKey.orElseGet(HopProber::newKey) : known.key();
         this.names = new NodeNameResolver(known.resolved());
-        this.owners = new EntryPointProbes(known.results(), edges);
+        this.owners = new PeerEntryPointProber(known.results(), edges);
         this.budgets = edges.budgets();
-        this.listener = new ListenerProbes(known.through(), budgets);
+        this.listener = new HaproxyForwardingProber(known.through(), budgets);
         this.worker = new PeriodicWorker(
                 "discovery-hops",
                 LONGEST_TURN,
@@ -105,7 +105,7 @@ final class HopProber implements AutoCloseable {
         return HexFormat.of().formatHex(random);
     }
 
-    KnownHops known() {
+    HopProbeSnapshot known() {
         return known;
     }
 
@@ -119,23 +119,23 @@ final class HopProber implements AutoCloseable {
         if (wanted.isEmpty()) {
             return PACE;
         }
-        Map<NodeName, NodeOffers> offersByNode = offers.get();
+        Map<NodeName, NodeRouteAdvertisement> offersByNode = offers.get();
         Map<String, List<InetAddress>> resolved = names.resolve(hosts.of(
                 List.of(now, offersByNode),
-                () -> PeerEdgeAddressCheck.names(now.settings(), now.registry(), offersByNode)));
-        publish(new KnownHops(key, resolved, known.results(), known.listener(), known.through(), known.faults()));
+                () -> PeerTraefikUrlValidator.names(now.settings(), now.registry(), offersByNode)));
+        publish(new HopProbeSnapshot(key, resolved, known.results(), known.listener(), known.through(), known.faults()));
         Requests asked = questions.of(List.of(now, offersByNode, known), () -> {
             HopProbeTargets all =
-                    new HopProbeTargets(HopSelector.of(now.settings(), now.registry(), offersByNode, known));
+                    new HopProbeTargets(ForwardingMethodSelector.of(now.settings(), now.registry(), offersByNode, known));
             return new Requests(all, all.ownerQuestions());
         });
         Map<NodeEntryPoint, HopProbeResult> results = owners.run(asked.ofOwners());
         Endpoint bind = wanted.get().hopBind();
         if (!bind.toString().equals(known.listener())) {
-            listener = new ListenerProbes(Set.of(), budgets);
+            listener = new HaproxyForwardingProber(Set.of(), budgets);
         }
         listener.run(asked.all().listenerQuestion(bind, results));
-        publish(new KnownHops(key, resolved, results, bind.toString(), listener.through(), listener.faults()));
+        publish(new HopProbeSnapshot(key, resolved, results, bind.toString(), listener.through(), listener.faults()));
         // An event tells of a HAProxy that has ended, if its socket is known.
         if (owners.allPass()
                 && listener.answers()
@@ -146,7 +146,7 @@ final class HopProber implements AutoCloseable {
         return Collections.min(List.of(AlignedTicks.pause(PACE), owners.pause(), listener.pause()));
     }
 
-    private void publish(KnownHops next) {
+    private void publish(HopProbeSnapshot next) {
         boolean other = !next.equals(known);
         known = next;
         if (other) {

@@ -6,12 +6,12 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
-import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
-import org.bolabaden.outrider.fleet.discovery.own.HeaderHopPolicy;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.own.HeaderForwardingPolicy;
 
 /** Says why a route cannot take the hop by headers or the PROXY hop, and what would mend that. Pure. */
-public record HopUnavailableReasons(HopSelector choices) {
+public record HopUnavailableReasons(ForwardingMethodSelector choices) {
     private static final String END_MASQUERADING =
             "let connections from the other nodes reach Traefik's port directly, with no MASQUERADE rule and no docker-proxy between"
                     + " (docs/own-proxies.md#masquerading); never trust the gateway's address, since outside clients can have it too";
@@ -20,7 +20,7 @@ public record HopUnavailableReasons(HopSelector choices) {
      * Returns why the hop by headers to another node's entry point does not meet a route's conditions, with the
      * remedies; empty if it does.
      */
-    public Optional<String> whyNotByHeaders(NodeEntryPoint entryPoint, HeaderHopRequirements needs) {
+    public Optional<String> whyNotByHeaders(NodeEntryPoint entryPoint, HeaderForwardingRequirements needs) {
         if (needs.exactEntryPoint()
                 && choices.proof(entryPoint)
                         .filter(HopProbeResult::atEntryPoint)
@@ -29,7 +29,7 @@ public record HopUnavailableReasons(HopSelector choices) {
         }
         return unmet(entryPoint, needs)
                 .map(why -> why + ". It needs the PROXY hop, and " + whyNoProxy(choices.entered(entryPoint))
-                        + HeaderHopPolicy.orHarmless(needs));
+                        + HeaderForwardingPolicy.orHarmless(needs));
     }
 
     /** Returns why a pattern of hosts does not reach that entry point. By headers, all its names would share one certificate check. */
@@ -37,12 +37,12 @@ public record HopUnavailableReasons(HopSelector choices) {
         return "a host pattern needs the PROXY hop, and " + whyNoProxy(choices.entered(entryPoint));
     }
 
-    private Optional<String> unmet(NodeEntryPoint entryPoint, HeaderHopRequirements needs) {
-        TraefikEdgeSettings.OfEntryPoint here = choices.ownSettings(entryPoint.scheme());
+    private Optional<String> unmet(NodeEntryPoint entryPoint, HeaderForwardingRequirements needs) {
+        TraefikForwardingSettings.OfEntryPoint here = choices.ownSettings(entryPoint.scheme());
         if (needs.excused()) {
             return Optional.empty();
         }
-        if (needs.level() == HeaderHopRequirements.Level.ADDRESS) {
+        if (needs.level() == HeaderForwardingRequirements.Level.ADDRESS) {
             return Optional.of(needs.cause());
         }
         if (!here.guards().containsAll(needs.repeated())) {
@@ -50,13 +50,13 @@ public record HopUnavailableReasons(HopSelector choices) {
                     + " has a middleware that may depend on the client's address,"
                     + " and this node's entry point does not have the same middleware");
         }
-        return needs.level() == HeaderHopRequirements.Level.FORWARDED
+        return needs.level() == HeaderForwardingRequirements.Level.FORWARDED
                 ? untrusted(entryPoint, here).map(why -> needs.cause() + ", but " + why)
                 : Optional.empty();
     }
 
     /** Why the owner would not get the visitor's address from X-Forwarded-For, or could get a forged one. */
-    private Optional<String> untrusted(NodeEntryPoint entryPoint, TraefikEdgeSettings.OfEntryPoint here) {
+    private Optional<String> untrusted(NodeEntryPoint entryPoint, TraefikForwardingSettings.OfEntryPoint here) {
         if (choices.proof(entryPoint).filter(HopProbeResult::asNode).isEmpty()) {
             return Optional.of(
                     "no probe has confirmed that " + entryPoint.node() + " sees this node's real source address");
@@ -65,7 +65,7 @@ public record HopUnavailableReasons(HopSelector choices) {
         if (!first.equals(entryPoint)
                 && !choices.nodes()
                         .areAllIn(choices.settingsOf(first)
-                                .orElse(TraefikEdgeSettings.OfEntryPoint.UNKNOWN)
+                                .orElse(TraefikForwardingSettings.OfEntryPoint.UNKNOWN)
                                 .trusted())) {
             return Optional.of("its requests are relayed through " + first.node()
                     + ", which does not trust X-Forwarded-For from the nodes");
@@ -96,7 +96,7 @@ public record HopUnavailableReasons(HopSelector choices) {
     String whyNoProxy(NodeEntryPoint entryPoint) {
         if (choices.offersOf(entryPoint)
                 .facts()
-                .filter(TraefikEdgeSettings::provable)
+                .filter(TraefikForwardingSettings::provable)
                 .isEmpty()) {
             return entryPoint.node() + " runs an earlier release, or lacks builtin:traefik-http among its templates";
         }

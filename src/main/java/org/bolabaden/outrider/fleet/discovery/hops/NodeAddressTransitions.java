@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 
 /**
@@ -35,11 +35,11 @@ public record NodeAddressTransitions(
         Map<NodeName, NodeConnectivity> reaches,
         Map<NodeName, Instant> held,
         Map<NodeName, Instant> left,
-        Map<NodeName, NodeOffers> offers,
-        KnownHops hops,
+        Map<NodeName, NodeRouteAdvertisement> offers,
+        HopProbeSnapshot hops,
         Map<NodeName, NodeName> renamed) {
     public static final NodeAddressTransitions NONE =
-            new NodeAddressTransitions(Map.of(), Map.of(), Map.of(), Map.of(), KnownHops.NOTHING, Map.of());
+            new NodeAddressTransitions(Map.of(), Map.of(), Map.of(), Map.of(), HopProbeSnapshot.NOTHING, Map.of());
 
     /** A node's former address is used no longer than this, because it may be given to another machine. */
     static final Duration LONGEST_HOLD = Duration.ofMinutes(10);
@@ -59,7 +59,7 @@ public record NodeAddressTransitions(
      * @param proven the results of the connection tests to the nodes' present addresses
      */
     public NodeAddressTransitions after(
-            Configuration files, Map<NodeName, NodeOffers> said, KnownHops proven, Instant now) {
+            Configuration files, Map<NodeName, NodeRouteAdvertisement> said, HopProbeSnapshot proven, Instant now) {
         Step step = new Step(files, said, proven, now);
         reaches.values().forEach(reach -> {
             if (step.peers.peers().containsKey(reach.node())) {
@@ -85,13 +85,13 @@ public record NodeAddressTransitions(
         private final Map<NodeName, Instant> nextHeld = new HashMap<>();
         private final Map<NodeName, Instant> nextLeft = new HashMap<>();
         private final Map<NodeName, NodeName> names = new HashMap<>();
-        private final Map<NodeName, NodeOffers> words;
+        private final Map<NodeName, NodeRouteAdvertisement> words;
         private final NodeAddresses peers;
         private final Instant now;
-        private KnownHops nextHops;
+        private HopProbeSnapshot nextHops;
 
-        Step(Configuration files, Map<NodeName, NodeOffers> said, KnownHops proven, Instant now) {
-            HopSelector choices = HopSelector.of(files.settings(), files.registry(), said, proven);
+        Step(Configuration files, Map<NodeName, NodeRouteAdvertisement> said, HopProbeSnapshot proven, Instant now) {
+            ForwardingMethodSelector choices = ForwardingMethodSelector.of(files.settings(), files.registry(), said, proven);
             this.peers = choices.nodes();
             this.words = new TreeMap<>(said);
             this.nextHops = proven;
@@ -151,7 +151,7 @@ public record NodeAddressTransitions(
             }
         }
 
-        private void keep(NodeConnectivity old, NodeOffers nodeOffers) {
+        private void keep(NodeConnectivity old, NodeRouteAdvertisement nodeOffers) {
             nextReaches.put(
                     old.node(),
                     new NodeConnectivity(old.node(), nodeOffers, old.addresses(), old.results(), old.through()));

@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
-import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.own.EdgeSettingsReader;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.own.TraefikForwardingSettingsReader;
 import org.bolabaden.outrider.fleet.traefik.PlannedAuxiliaryFiles;
 import org.bolabaden.outrider.support.files.FileContent;
-import org.bolabaden.outrider.support.files.FileVersion;
+import org.bolabaden.outrider.support.files.FileChangeStamp;
 
 /**
  * The certificates of {@code discovery.ca_file} for the proxies, whose containers may see no other directory than that of their rendered
@@ -38,7 +38,7 @@ public final class NodeCaCertificates {
             return "";
         }
         try {
-            List<Object> now = List.of(file.get(), FileVersion.of(file.get()));
+            List<Object> now = List.of(file.get(), FileChangeStamp.of(file.get()));
             if (!now.equals(stamp)) {
                 text = CERTIFICATE
                         .matcher(FileContent.of(file.get()).text())
@@ -61,18 +61,18 @@ public final class NodeCaCertificates {
     public static Optional<Path> copy(NodeSettings settings) {
         return settings.discovery()
                 .flatMap(DiscoverySettings::caFile)
-                .flatMap(any -> EdgeSettingsReader.haproxyFile(settings))
+                .flatMap(any -> TraefikForwardingSettingsReader.haproxyFile(settings))
                 .map(rendered -> rendered.toAbsolutePath().resolveSibling(COPY));
     }
 
     /** Returns true if a PROXY hop needs HAProxy's copy. */
-    public static boolean isWanted(NodeSettings settings, KnownHops hops) {
+    public static boolean isWanted(NodeSettings settings, HopProbeSnapshot hops) {
         return copy(settings).isPresent() && hops.results().values().stream().anyMatch(HopProbeResult::carries);
     }
 
     /** Returns HAProxy's copy of these certificates; empty if no PROXY hop needs it, or there are none. */
     public static Optional<PlannedAuxiliaryFiles.Authorities> wantedCopy(
-            NodeSettings settings, KnownHops hops, String text) {
+            NodeSettings settings, HopProbeSnapshot hops, String text) {
         if (text.isEmpty() || !isWanted(settings, hops)) {
             return Optional.empty();
         }

@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
-import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 
@@ -27,7 +27,7 @@ import org.bolabaden.outrider.support.names.HostResolver;
  */
 public record NodeConnectivity(
         NodeName node,
-        NodeOffers said,
+        NodeRouteAdvertisement said,
         List<InetAddress> addresses,
         Map<NodeEntryPoint, HopProbeResult> results,
         Set<NodeEntryPoint> through) {
@@ -35,7 +35,7 @@ public record NodeConnectivity(
      * Records how a node is reached now: the addresses of its Traefik, and the results of the connection tests to these
      * addresses.
      */
-    static NodeConnectivity of(NodeName node, NodeOffers said, KnownHops hops) {
+    static NodeConnectivity of(NodeName node, NodeRouteAdvertisement said, HopProbeSnapshot hops) {
         List<InetAddress> addresses = NodeAddresses.addresses(Stream.of(host(said)), hops.resolved());
         Set<String> texts = addresses.stream().map(HostResolver::text).collect(Collectors.toSet());
         Map<NodeEntryPoint, HopProbeResult> results = new TreeMap<>(hops.results());
@@ -47,7 +47,7 @@ public record NodeConnectivity(
         return new NodeConnectivity(node, said, addresses, results, through);
     }
 
-    private static String host(NodeOffers said) {
+    private static String host(NodeRouteAdvertisement said) {
         return Endpoint.of(said.edge()).host();
     }
 
@@ -82,15 +82,15 @@ public record NodeConnectivity(
     }
 
     /** Returns the node's latest offers, with its Traefik's URLs replaced by those recorded here. */
-    NodeOffers carrying(NodeOffers latest) {
+    NodeRouteAdvertisement carrying(NodeRouteAdvertisement latest) {
         return latest.at(said.edge(), said.plainEdge());
     }
 
     /**
      * Returns a copy of {@code hops} with the addresses and connection test results that are recorded here for one
-     * node. {@code PeerEdgeAddressCheck} then accepts the node's Traefik at these addresses, even if the node has moved.
+     * node. {@code PeerTraefikUrlValidator} then accepts the node's Traefik at these addresses, even if the node has moved.
      */
-    KnownHops in(KnownHops hops) {
+    HopProbeSnapshot in(HopProbeSnapshot hops) {
         Map<String, List<InetAddress>> resolved = new TreeMap<>(hops.resolved());
         resolved.put(node.value(), addresses);
         resolved.put(host(said), addresses);
@@ -100,6 +100,6 @@ public record NodeConnectivity(
         Set<NodeEntryPoint> allThrough = new HashSet<>(hops.through());
         allThrough.removeIf(entryPoint -> entryPoint.node().equals(node));
         allThrough.addAll(through);
-        return new KnownHops(hops.key(), resolved, allResults, hops.listener(), allThrough, hops.faults());
+        return new HopProbeSnapshot(hops.key(), resolved, allResults, hops.listener(), allThrough, hops.faults());
     }
 }

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.discovery.hops;
 
 import java.util.Locale;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param detour the node by way of which the requests go, since this node has no direct link
  */
 public record NodeHop(
-        NodeName node, EdgeScheme scheme, Kind kind, String reason, boolean broken, Optional<NodeName> detour) {
+        NodeName node, EntryPointScheme scheme, Kind kind, String reason, boolean broken, Optional<NodeName> detour) {
 
     /** The kind of hop. */
     public enum Kind {

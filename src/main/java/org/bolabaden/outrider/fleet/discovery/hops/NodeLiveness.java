@@ -16,7 +16,7 @@ record NodeLiveness(Instant lastAlive, int failures) {
     private static final Duration WHILE_DOUBTING = Duration.ofSeconds(1);
     private static final int FALL = 2;
 
-    NodeLiveness after(ConnectOutcome outcome, LivenessTarget target, Instant now) {
+    NodeLiveness after(ConnectOutcome outcome, NodeLivenessProbeTarget target, Instant now) {
         boolean alive = outcome == ConnectOutcome.ACCEPTED || (outcome == ConnectOutcome.REFUSED && target.hostOnly());
         return alive ? new NodeLiveness(now, 0) : new NodeLiveness(lastAlive, Math.min(failures + 1, FALL));
     }

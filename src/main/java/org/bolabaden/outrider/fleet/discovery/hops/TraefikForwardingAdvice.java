@@ -8,10 +8,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikForwardingSettings;
 import org.bolabaden.outrider.fleet.discovery.own.MultiHopTraefikSettings;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
  * Finds the settings of this node's Traefik that will fail for visitors who come through another node, by either hop,
@@ -27,13 +27,13 @@ public record TraefikForwardingAdvice(MultiHopTraefikSettings edge, boolean tlsC
             Pattern.compile(".+[.](home[.]arpa|internal|local|localdomain|lan|home|corp|intranet|private)");
 
     /** Returns one line for each piece of advice. A node without peers gets none. */
-    public List<String> lines(HopSelector fleet, DiscoveryRules rules) {
+    public List<String> lines(ForwardingMethodSelector fleet, DiscoveryRules rules) {
         if (fleet.nodes().peers().isEmpty()) {
             return List.of();
         }
         return Stream.of(
                         certificates(),
-                        new HopAdvice(fleet).lines(edge),
+                        new ClientIpForwardingAdvice(fleet).lines(edge),
                         uploads(fleet),
                         encodedCharacters(fleet),
                         privateNames(fleet, rules))
@@ -59,7 +59,7 @@ public record TraefikForwardingAdvice(MultiHopTraefikSettings edge, boolean tlsC
         return lines.stream();
     }
 
-    private Stream<String> uploads(HopSelector fleet) {
+    private Stream<String> uploads(ForwardingMethodSelector fleet) {
         return edge.readTimeout().stream()
                 .flatMap(own -> fleet.offers().entrySet().stream()
                         .filter(one -> !one.getValue().routes().isEmpty()
@@ -77,14 +77,14 @@ public record TraefikForwardingAdvice(MultiHopTraefikSettings edge, boolean tlsC
                                         .toSeconds() + "s, as on that node"));
     }
 
-    private static Stream<String> encodedCharacters(HopSelector fleet) {
+    private static Stream<String> encodedCharacters(ForwardingMethodSelector fleet) {
         return fleet.entryPoints()
                 .filter(entryPoint -> fleet.hasRoutes(entryPoint.node(), entryPoint.scheme()))
                 .flatMap(entryPoint -> {
                     List<String> refused = new ArrayList<>(
                             fleet.ownSettings(entryPoint.scheme()).refusedCharacters());
                     refused.removeAll(fleet.settingsOf(entryPoint)
-                            .map(TraefikEdgeSettings.OfEntryPoint::refusedCharacters)
+                            .map(TraefikForwardingSettings.OfEntryPoint::refusedCharacters)
                             .orElse(refused.stream().toList()));
                     return refused.stream()
                             .limit(1)
@@ -102,12 +102,12 @@ public record TraefikForwardingAdvice(MultiHopTraefikSettings edge, boolean tlsC
      * Warns of private names on every node: the owner may never have needed a login, and it is the public node that
      * exposes the name.
      */
-    private static Stream<String> privateNames(HopSelector fleet, DiscoveryRules rules) {
+    private static Stream<String> privateNames(ForwardingMethodSelector fleet, DiscoveryRules rules) {
         return fleet.offers().values().stream()
                 .flatMap(said -> said.routes().stream())
                 .filter(route -> route.gone().isEmpty() && route.allowed().isEmpty())
-                .map(OfferedRoute::host)
-                .map(ClaimedHost::text)
+                .map(AdvertisedRoute::host)
+                .map(HostNameOrWildcard::text)
                 .filter(host -> PRIVATE_NAME.matcher(host).matches() && rules.takes(host) && !rules.lists(host))
                 .distinct()
                 .map(host -> host

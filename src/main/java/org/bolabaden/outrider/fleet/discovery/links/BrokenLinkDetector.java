@@ -15,8 +15,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Finds the missing links and their detours from the connections to the other nodes' edges. Never blocks. */
-public final class BrokenLinkDetector implements EdgeStateListener {
-    private final EdgeWatcher edges;
+public final class BrokenLinkDetector implements TraefikReachabilityListener {
+    private final TraefikReachabilityMonitor edges;
     private final Runnable changed;
     private final Map<NodeName, LinkState> states = new HashMap<>();
     private Map<NodeName, Other> others = Map.of();
@@ -37,7 +37,7 @@ public final class BrokenLinkDetector implements EdgeStateListener {
      *
      * @param changed is run when {@link #links} has changed
      */
-    public BrokenLinkDetector(NodeLinkReport known, EdgeWatcher edges, Runnable changed) {
+    public BrokenLinkDetector(NodeLinkReport known, TraefikReachabilityMonitor edges, Runnable changed) {
         this.links = known;
         this.edges = edges;
         this.changed = changed;
@@ -59,7 +59,7 @@ public final class BrokenLinkDetector implements EdgeStateListener {
     }
 
     @Override
-    public synchronized Duration checked(Endpoint edge, EdgeState seen) {
+    public synchronized Duration checked(Endpoint edge, TraefikReachability seen) {
         LinkProbeInterval pace = new LinkProbeInterval(others.size());
         Duration pause = pace.usual();
         for (Map.Entry<NodeName, Other> other : others.entrySet()) {

@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.fleet.discovery.links;
 
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /** One of the two entry points for visitors at one node. */
-public record NodeEntryPoint(NodeName node, EdgeScheme scheme) implements Comparable<NodeEntryPoint> {
+public record NodeEntryPoint(NodeName node, EntryPointScheme scheme) implements Comparable<NodeEntryPoint> {
 
     @Override
     public int compareTo(NodeEntryPoint other) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
-import org.bolabaden.outrider.fleet.traefik.LinkTestRouters;
+import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
 
 /**
  * The check that shows whether a Traefik is at work: a TLS ClientHello that every server refuses with an alert. Unlike
@@ -28,7 +28,7 @@ public record TlsHelloProbe(Optional<String> serverName, Duration connectTimeout
     }
 
     Check check(Duration interval) {
-        byte[] hello = ProxyProbe.hello(serverName.orElse(LinkTestRouters.SOURCE));
+        byte[] hello = ProxyFirstBytesProbe.hello(serverName.orElse(NodeConnectivityTestRouters.SOURCE));
         return new Check.Tcp(
                 new Check.Common(new Check.Schedule(interval, connectTimeout).patient(answerTimeout)),
                 Optional.of(new EscapedBytes(new String(hello, StandardCharsets.ISO_8859_1))),

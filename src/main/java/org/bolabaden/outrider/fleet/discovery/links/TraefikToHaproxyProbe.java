@@ -4,7 +4,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.MachineAddresses;
-import org.bolabaden.outrider.fleet.traefik.LinkTestRouters;
+import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -19,20 +19,20 @@ final class TraefikToHaproxyProbe {
      * Sends a test connection through Traefik to HAProxy. Returns HTTP if HAProxy answered, NONE if Traefik answered at
      * no address, and else CLOSED. Blocks.
      */
-    static ProxyProbe.Reply greetListener(List<Endpoint> edges) {
-        ProxyProbe.Reply found = ProxyProbe.Reply.NONE;
+    static ProxyFirstBytesProbe.Reply greetListener(List<Endpoint> edges) {
+        ProxyFirstBytesProbe.Reply found = ProxyFirstBytesProbe.Reply.NONE;
         Iterator<Endpoint> places = Stream.concat(
                         edges.stream(), edges.stream().limit(1).flatMap(TraefikToHaproxyProbe::atEveryAddress))
                 .distinct()
                 .iterator();
         while (places.hasNext()) {
             Endpoint place = places.next();
-            if (ProxyProbe.greet(place, LinkTestRouters.SOURCE) == ProxyProbe.Reply.TLS) {
-                ProxyProbe.Reply reply = ProxyProbe.greet(place, LinkTestRouters.LISTENER);
-                if (reply != ProxyProbe.Reply.TLS) {
-                    return reply == ProxyProbe.Reply.HTTP ? reply : ProxyProbe.Reply.CLOSED;
+            if (ProxyFirstBytesProbe.greet(place, NodeConnectivityTestRouters.SOURCE) == ProxyFirstBytesProbe.Reply.TLS) {
+                ProxyFirstBytesProbe.Reply reply = ProxyFirstBytesProbe.greet(place, NodeConnectivityTestRouters.LISTENER);
+                if (reply != ProxyFirstBytesProbe.Reply.TLS) {
+                    return reply == ProxyFirstBytesProbe.Reply.HTTP ? reply : ProxyFirstBytesProbe.Reply.CLOSED;
                 }
-                found = ProxyProbe.Reply.CLOSED;
+                found = ProxyFirstBytesProbe.Reply.CLOSED;
             }
         }
         return found;

@@ -11,17 +11,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
 import org.bolabaden.outrider.support.files.UnknownJsonKeys;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
- * Writes and reads an {@link OfferedRoute} as JSON. The flat fields are for the release that knows only the hop by
- * headers. {@code legs} repeats them for each scheme, with its {@link HeaderHopRequirements}.
+ * Writes and reads an {@link AdvertisedRoute} as JSON. The flat fields are for the release that knows only the hop by
+ * headers. {@code legs} repeats them for each scheme, with its {@link HeaderForwardingRequirements}.
  */
 public final class RouteJson {
     private static final int LONGEST_CAUSE = 2_000;
@@ -40,7 +40,7 @@ public final class RouteJson {
 
     private RouteJson() {}
 
-    public static void write(OfferedRoute route, ObjectNode into) {
+    public static void write(AdvertisedRoute route, ObjectNode into) {
         into.put("host", route.host().text())
                 .put("router", route.router())
                 .put("service", route.service())
@@ -51,11 +51,11 @@ public final class RouteJson {
                 .put(
                         "priority",
                         route.variants().values().stream()
-                                .mapToInt(OfferedSchemeRouter::priority)
+                                .mapToInt(AdvertisedRouter::priority)
                                 .min()
                                 .orElseThrow())
-                .put("secure", route.variant(EdgeScheme.HTTPS).isPresent())
-                .put("plain", route.variant(EdgeScheme.HTTP).isPresent())
+                .put("secure", route.variant(EntryPointScheme.HTTPS).isPresent())
+                .put("plain", route.variant(EntryPointScheme.HTTP).isPresent())
                 .put("login", route.login())
                 .put("http2", route.http2())
                 .put("sticky", route.sticky())
@@ -71,8 +71,8 @@ public final class RouteJson {
         if (route.guard() == GuardMiddlewareKind.LOGIN) {
             into.withObjectProperty("notes").put("guard", route.guard().word());
         }
-        if (route.variant(EdgeScheme.HTTP)
-                .filter(OfferedSchemeRouter::beforeRedirect)
+        if (route.variant(EntryPointScheme.HTTP)
+                .filter(AdvertisedRouter::beforeRedirect)
                 .isPresent()) {
             into.withObjectProperty("notes").put(BEFORE_REDIRECT, true);
         }
@@ -91,8 +91,8 @@ public final class RouteJson {
      * Writes a route's settings for one scheme as JSON. Default values are left out, because a node may have thousands
      * of routes.
      */
-    private static void write(OfferedSchemeRouter variant, ObjectNode into) {
-        HeaderHopRequirements needs = variant.needs();
+    private static void write(AdvertisedRouter variant, ObjectNode into) {
+        HeaderForwardingRequirements needs = variant.needs();
         into.put("priority", variant.priority());
         if (variant.highest() != variant.priority()) {
             into.put("highest", variant.highest());
@@ -100,7 +100,7 @@ public final class RouteJson {
         if (!variant.tlsOptions().isEmpty()) {
             into.put("tls_options", variant.tlsOptions());
         }
-        if (!needs.equals(HeaderHopRequirements.NONE)) {
+        if (!needs.equals(HeaderForwardingRequirements.NONE)) {
             into.put("needs", needs.level().name().toLowerCase(Locale.ROOT))
                     .put("door", needs.exactEntryPoint())
                     .put("cause", needs.cause())
@@ -112,14 +112,14 @@ public final class RouteJson {
     }
 
     /** Reads a route; empty if the JSON describes none that is safe to put into a proxy's configuration. */
-    public static Optional<OfferedRoute> read(JsonNode from) {
+    public static Optional<AdvertisedRoute> read(JsonNode from) {
         try {
-            OfferedRoute route = new OfferedRoute(
+            AdvertisedRoute route = new AdvertisedRoute(
                     from.path("router").asText(),
                     from.path("service").asText(),
                     from.path("port").asInt(),
                     from.path("rule").asText(),
-                    new ClaimedHost(from.path("host").asText()),
+                    new HostNameOrWildcard(from.path("host").asText()),
                     from.path("whole").asBoolean(),
                     from.path("conditional").asBoolean()
                             ? Optional.empty()
@@ -134,7 +134,7 @@ public final class RouteJson {
                             : Optional.empty());
             return Optional.of(route.with(ReplicaMode.reported(
                             from.path("notes").path("copies").asText())))
-                    .filter(OfferValidator::canBe);
+                    .filter(AdvertisedRouteValidator::canBe);
         } catch (IllegalArgumentException | DateTimeException nonsense) {
             return Optional.empty();
         }
@@ -149,26 +149,26 @@ public final class RouteJson {
                 : GuardMiddlewareKind.OTHER;
     }
 
-    private static Map<EdgeScheme, OfferedSchemeRouter> variants(JsonNode route) {
-        Map<EdgeScheme, OfferedSchemeRouter> variants = new EnumMap<>(EdgeScheme.class);
+    private static Map<EntryPointScheme, AdvertisedRouter> variants(JsonNode route) {
+        Map<EntryPointScheme, AdvertisedRouter> variants = new EnumMap<>(EntryPointScheme.class);
         int priority = route.path("priority").asInt();
-        for (EdgeScheme scheme : EdgeScheme.values()) {
+        for (EntryPointScheme scheme : EntryPointScheme.values()) {
             if (route.path("legs").has(scheme.word())) {
                 variants.put(scheme, variant(route.path("legs").path(scheme.word())));
             } else if (!route.has("legs")
-                    && route.path(scheme == EdgeScheme.HTTPS ? "secure" : "plain")
+                    && route.path(scheme == EntryPointScheme.HTTPS ? "secure" : "plain")
                             .asBoolean()) {
                 variants.put(
                         scheme,
-                        new OfferedSchemeRouter(
+                        new AdvertisedRouter(
                                 priority,
                                 priority,
                                 "",
-                                HeaderHopRequirements.unjudged(OffersJson.texts(route.path("allowed")))));
+                                HeaderForwardingRequirements.unjudged(NodeRouteAdvertisementJson.texts(route.path("allowed")))));
             }
         }
         if (route.path("notes").path(BEFORE_REDIRECT).asBoolean()) {
-            variants.computeIfPresent(EdgeScheme.HTTP, (_, variant) -> variant.asBeforeRedirect());
+            variants.computeIfPresent(EntryPointScheme.HTTP, (_, variant) -> variant.asBeforeRedirect());
         }
         variants.keySet().stream()
                 .findFirst()
@@ -190,7 +190,7 @@ public final class RouteJson {
                 .toList();
     }
 
-    private static OfferedSchemeRouter closedIfUnknown(OfferedSchemeRouter variant, JsonNode route, JsonNode from) {
+    private static AdvertisedRouter closedIfUnknown(AdvertisedRouter variant, JsonNode route, JsonNode from) {
         List<String> unknown = new ArrayList<>(UnknownJsonKeys.beyond(route, OF_ROUTE));
         unknown.addAll(UnknownJsonKeys.beyond(from, OF_VARIANT));
         if (!LEVELS.contains(from.path("needs").asText("nothing"))) {
@@ -201,21 +201,21 @@ public final class RouteJson {
         return unknown.isEmpty()
                 ? variant
                 : variant.with(
-                        HeaderHopRequirements.of(HeaderHopRequirements.Level.UNKNOWN, cause, true)
+                        HeaderForwardingRequirements.of(HeaderForwardingRequirements.Level.UNKNOWN, cause, true)
                                 .allowing(variant.needs().allowed()),
                         variant.highest());
     }
 
-    private static OfferedSchemeRouter variant(JsonNode from) {
+    private static AdvertisedRouter variant(JsonNode from) {
         int priority = from.path("priority").asInt();
-        return new OfferedSchemeRouter(
+        return new AdvertisedRouter(
                 priority,
                 from.path("highest").asInt(priority),
                 from.path("tls_options").asText(),
-                new HeaderHopRequirements(
+                new HeaderForwardingRequirements(
                         level(from.path("needs").asText("nothing")),
-                        OffersJson.texts(from.path("allowed")),
-                        OffersJson.texts(from.path("repeated")),
+                        NodeRouteAdvertisementJson.texts(from.path("allowed")),
+                        NodeRouteAdvertisementJson.texts(from.path("repeated")),
                         from.path("door").asBoolean(),
                         PrintableText.line(from.path("cause").asText(), LONGEST_CAUSE),
                         from.path("certain").asBoolean(),
@@ -226,12 +226,12 @@ public final class RouteJson {
      * Parses how a route depends on the visitor's address. An unknown word from a later release gives {@code UNKNOWN},
      * for which no hop is safe.
      */
-    private static HeaderHopRequirements.Level level(String word) {
+    private static HeaderForwardingRequirements.Level level(String word) {
         return switch (word) {
-            case "nothing" -> HeaderHopRequirements.Level.NOTHING;
-            case "forwarded" -> HeaderHopRequirements.Level.FORWARDED;
-            case "address" -> HeaderHopRequirements.Level.ADDRESS;
-            default -> HeaderHopRequirements.Level.UNKNOWN;
+            case "nothing" -> HeaderForwardingRequirements.Level.NOTHING;
+            case "forwarded" -> HeaderForwardingRequirements.Level.FORWARDED;
+            case "address" -> HeaderForwardingRequirements.Level.ADDRESS;
+            default -> HeaderForwardingRequirements.Level.UNKNOWN;
         };
     }
 }

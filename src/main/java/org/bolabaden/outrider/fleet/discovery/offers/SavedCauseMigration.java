@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.offers;
 
 /**
- * Translates the {@link HeaderHopRequirements#cause} that an earlier release has saved into today's wording. The cause
+ * Translates the {@link HeaderForwardingRequirements#cause} that an earlier release has saved into today's wording. The cause
  * is compared as text, so a mere rewording would count as a new risk, and other nodes would stop serving the route.
  */
 final class SavedCauseMigration {

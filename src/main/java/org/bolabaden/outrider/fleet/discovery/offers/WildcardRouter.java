@@ -2,10 +2,10 @@ package org.bolabaden.outrider.fleet.discovery.offers;
 
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
  * A router for visitors that takes hosts which it does not name, such as a catch-all.
@@ -13,11 +13,11 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param router its name, with its provider
  * @param rule empty if it cannot be read; it may then take any request
  */
-public record WildcardRouter(String router, Optional<Rule> rule, int priority, EdgeScheme scheme) {
+public record WildcardRouter(String router, Optional<Rule> rule, int priority, EntryPointScheme scheme) {
 
     /** Returns true if a wildcard in its {@code Host} gets the host's TLS connections. */
     public boolean endsTlsByWildcard(String host) {
-        return scheme == EdgeScheme.HTTPS
+        return scheme == EntryPointScheme.HTTPS
                 && rule.stream()
                         .flatMap(Rule::matchers)
                         .anyMatch(matcher ->
@@ -25,9 +25,9 @@ public record WildcardRouter(String router, Optional<Rule> rule, int priority, E
     }
 
     /** Returns this router restricted to that host; empty if it takes none of the host's requests. */
-    public Optional<NodeOffers.HomeRouter> at(ClaimedHost host) {
+    public Optional<NodeRouteAdvertisement.HomeRouter> at(HostNameOrWildcard host) {
         return rule.map(known -> HostPatterns.restricted(known, host).map(Rule::text))
                 .orElse(Optional.of(""))
-                .map(taken -> new NodeOffers.HomeRouter(host, priority, taken, Set.of(scheme)));
+                .map(taken -> new NodeRouteAdvertisement.HomeRouter(host, priority, taken, Set.of(scheme)));
     }
 }

@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedSchemeRouter;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
-import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
@@ -26,17 +26,17 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
- * The routers at one of a node's two entry points for visitors (HTTPS or plain HTTP), each with its {@link HeaderHopRequirements}:
+ * The routers at one of a node's two entry points for visitors (HTTPS or plain HTTP), each with its {@link HeaderForwardingRequirements}:
  * the conditions under which another node may forward its requests without the PROXY protocol. Pure.
  *
  * <p>Another node forwards a request for one route, but the owner's Traefik chooses among all its routers. So a route
  * also inherits the conditions of every router that may get its requests instead.
  */
 final class EntryPointRouters {
-    private final EdgeScheme scheme;
+    private final EntryPointScheme scheme;
     private final EntryPoint visitors;
     private final TraefikConfig config;
     private final Map<String, Judged> byName = new LinkedHashMap<>();
@@ -44,9 +44,9 @@ final class EntryPointRouters {
     private final List<Router> wide = new ArrayList<>();
     private final List<EntryPoint> rivals;
 
-    private record Judged(List<RequestChain> passages, HeaderHopRequirements needs) {}
+    private record Judged(List<RequestChain> passages, HeaderForwardingRequirements needs) {}
 
-    EntryPointRouters(EdgeScheme scheme, TraefikConfig config, ChainResolver chains, HeaderHopPolicy judge) {
+    EntryPointRouters(EntryPointScheme scheme, TraefikConfig config, RequestChainResolver chains, HeaderForwardingPolicy judge) {
         this.scheme = scheme;
         this.visitors = judge.entryPoint();
         this.config = config;
@@ -74,7 +74,7 @@ final class EntryPointRouters {
         return router.enabled()
                 && router.parentRefs().isEmpty()
                 && !router.provider().equals("internal")
-                && router.tlsOptions().isPresent() == (scheme == EdgeScheme.HTTPS);
+                && router.tlsOptions().isPresent() == (scheme == EntryPointScheme.HTTPS);
     }
 
     /**
@@ -107,7 +107,7 @@ final class EntryPointRouters {
         return router.entryPoints().contains(entryPoint.name());
     }
 
-    EdgeScheme scheme() {
+    EntryPointScheme scheme() {
         return scheme;
     }
 
@@ -132,7 +132,7 @@ final class EntryPointRouters {
      *
      * @param name one name of it, if it is a pattern
      */
-    Stream<Router> naming(ClaimedHost host, String name) {
+    Stream<Router> naming(HostNameOrWildcard host, String name) {
         return (host.isPattern() ? mayTake(name) : byHost.getOrDefault(name, List.of()).stream()).filter(this::has);
     }
 
@@ -149,7 +149,7 @@ final class EntryPointRouters {
      * owner.
      */
     Optional<Middleware> runsOnlyOnce() {
-        return ChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), visitors.middlewares()).stream()
+        return RequestChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), visitors.middlewares()).stream()
                 .filter(one -> one.rewritesPath()
                         || (one.type().endsWith("auth")
                                 && one.settings().at("removeHeader").exists()))
@@ -163,7 +163,7 @@ final class EntryPointRouters {
      * @param offered tells whether another router is shared for that host too, so that its address list is enforced
      *     separately
      */
-    OfferedSchemeRouter variant(Router router, String host, Predicate<Router> offered) {
+    AdvertisedRouter variant(Router router, String host, Predicate<Router> offered) {
         List<Router> taking = mayTake(host).filter(this::has).toList();
         // The forwarding node may parse a path differently from the owner, so a lower router may get the request here.
         // Find the lowest priority that it can fall to: that of a shared router for the whole host.
@@ -175,19 +175,19 @@ final class EntryPointRouters {
                 .mapToInt(Router::priority)
                 .max()
                 .orElse(Integer.MIN_VALUE);
-        HeaderHopRequirements needs = judged(router).needs();
+        HeaderForwardingRequirements needs = judged(router).needs();
         int highest = router.priority();
         for (Router other : taking) {
             boolean counts = offered.test(other) ? other.priority() >= router.priority() : other.priority() >= floor;
-            HeaderHopRequirements inherited = counts && !other.equals(router)
+            HeaderForwardingRequirements inherited = counts && !other.equals(router)
                     ? inherited(other, offered.test(other))
-                    : HeaderHopRequirements.NONE;
+                    : HeaderForwardingRequirements.NONE;
             needs = needs.and(inherited);
-            highest = inherited.level() == HeaderHopRequirements.Level.ADDRESS
+            highest = inherited.level() == HeaderForwardingRequirements.Level.ADDRESS
                     ? Math.max(highest, other.priority())
                     : highest;
         }
-        return new OfferedSchemeRouter(
+        return new AdvertisedRouter(
                 router.priority(), highest, tlsOptions(router), needs.withExactEntryPoint(differsAtRival(host)));
     }
 
@@ -213,12 +213,12 @@ final class EntryPointRouters {
      * route's requests. If that router has an address list and is not shared, only the owner can apply the list, and
      * must see the visitor's own address.
      */
-    private HeaderHopRequirements inherited(Router other, boolean offered) {
-        HeaderHopRequirements needs = judged(other).needs();
+    private HeaderForwardingRequirements inherited(Router other, boolean offered) {
+        HeaderForwardingRequirements needs = judged(other).needs();
         return offered || needs.allowed().isEmpty()
                 ? needs
-                : needs.and(HeaderHopRequirements.of(
-                        HeaderHopRequirements.Level.ADDRESS,
+                : needs.and(HeaderForwardingRequirements.of(
+                        HeaderForwardingRequirements.Level.ADDRESS,
                         "the router " + other.shortName() + " has an IP allowlist and is local only",
                         true));
     }

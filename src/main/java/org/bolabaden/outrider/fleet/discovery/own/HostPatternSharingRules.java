@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
-import org.bolabaden.outrider.fleet.discovery.offers.HostPatternRouters;
+import org.bolabaden.outrider.fleet.discovery.offers.HostPatternSharingReport;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
  * Says which patterns of hosts in this node's routers the other nodes serve. Pure.
@@ -20,12 +20,12 @@ record HostPatternSharingRules(LocalOnlyRules local, Optional<TraefikVersion> ve
 
     private static final TraefikVersion WITH_WILDCARDS = new TraefikVersion(3, 7, 0);
 
-    static List<ClaimedHost> of(Router router) {
+    static List<HostNameOrWildcard> of(Router router) {
         return router.rule().map(HostPatterns::in).orElse(List.of());
     }
 
     /** Returns why a router's pattern could not be shared even with an entry in services.yaml; empty if it could. */
-    Optional<String> obstacle(Router router, ClaimedHost pattern, EntryPoint visitors) {
+    Optional<String> obstacle(Router router, HostNameOrWildcard pattern, EntryPoint visitors) {
         if (router.rule().filter(HostPatterns::hasWildcard).isPresent()
                 && version.filter(own -> !own.isAtLeast(WITH_WILDCARDS)).isPresent()) {
             return Optional.of("Traefik supports a wildcard in Host only from 3.7 on; write it with HostRegexp");
@@ -41,21 +41,21 @@ record HostPatternSharingRules(LocalOnlyRules local, Optional<TraefikVersion> ve
     }
 
     /** Returns the reason for a pattern that services.yaml does not name; empty if it does. */
-    Optional<String> lackOfEntry(ClaimedHost pattern) {
+    Optional<String> lackOfEntry(HostNameOrWildcard pattern) {
         return local.names().hasEntry(pattern)
                 ? Optional.empty()
                 : Optional.of("a host pattern is shared only if services.yaml names it: "
-                        + HostPatternRouters.entry(pattern));
+                        + HostPatternSharingReport.entry(pattern));
     }
 
     /** Returns the hosts of the routers that Traefik refuses, as far as a shared pattern would get their requests. */
-    List<ClaimedHost> disabled(List<Router> routers) {
+    List<HostNameOrWildcard> disabled(List<Router> routers) {
         return local.names()
                 .belowPatterns(routers.stream()
                         .filter(router -> !router.enabled())
                         .map(router -> Rule.readOrGuess(router.ruleText()))
                         .flatMap(rule -> Stream.concat(
                                 rule.hosts().stream(),
-                                HostPatterns.in(rule).stream().map(ClaimedHost::text))));
+                                HostPatterns.in(rule).stream().map(HostNameOrWildcard::text))));
     }
 }

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferValidator;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRouteValidator;
 import org.bolabaden.outrider.fleet.ownership.NodeSubdomainMatcher;
-import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
@@ -56,7 +56,7 @@ public record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig 
     private boolean onlyRedirects(Router router) {
         List<String> own = router.middlewares();
         return router.service().equals("noop@internal")
-                && ChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), own).stream()
+                && RequestChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), own).stream()
                         .anyMatch(Middleware::redirects);
     }
 
@@ -95,7 +95,7 @@ public record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig 
      * are still shared.
      */
     Optional<String> ofHost(String host) {
-        return OfferValidator.isFullName(host)
+        return AdvertisedRouteValidator.isFullName(host)
                 ? ofClaimed(host)
                 : Optional.of(host + " is not a fully qualified host name");
     }

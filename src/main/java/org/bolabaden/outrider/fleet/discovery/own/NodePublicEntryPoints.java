@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.own;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
@@ -57,7 +57,7 @@ public record NodePublicEntryPoints(EntryPoints names, URI url, Optional<URI> pl
     }
 
     /** The entry point for that scheme, if Traefik has it. */
-    Optional<EntryPoint> entryPoint(EdgeScheme scheme, TraefikConfig config) {
+    Optional<EntryPoint> entryPoint(EntryPointScheme scheme, TraefikConfig config) {
         return names.of(scheme).map(config.entryPoints()::get);
     }
 

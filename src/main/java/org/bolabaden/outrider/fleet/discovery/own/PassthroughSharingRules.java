@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SharingPolicy;
-import org.bolabaden.outrider.fleet.ownership.NameOwners;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughSharingPolicy;
+import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 
@@ -15,7 +15,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Router;
  * Applies this node's rules for sharing HTTP routes to the host names whose TLS connections are passed through. Pure.
  */
 public record PassthroughSharingRules(
-        LocalOnlyRules local, NameOwners owners, NodeAddresses nodes, boolean writesRouters) implements SharingPolicy {
+        LocalOnlyRules local, HostNameOwnershipRules owners, NodeAddresses nodes, boolean writesRouters) implements PassthroughSharingPolicy {
 
     @Override
     public Optional<String> whyOwn(String host) {
@@ -34,7 +34,7 @@ public record PassthroughSharingRules(
 
     @Override
     public Optional<String> whyUntrusted(EntryPoint entryPoint) {
-        List<String> trusted = EdgeSettingsReader.ranges(entryPoint.proxyProtocol());
+        List<String> trusted = TraefikForwardingSettingsReader.ranges(entryPoint.proxyProtocol());
         if (!trusted.isEmpty() && nodes.areAllIn(trusted)) {
             return Optional.empty();
         }

@@ -9,12 +9,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
-import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
  * What this node's labels say about copies of each host on other nodes: pool them, use one at a time, or share nothing.
@@ -31,7 +31,7 @@ record ReplicaModeLabels(Map<String, ReplicaMode> said, Map<String, String> kept
         ReplicaModeLabels labels = new ReplicaModeLabels(new HashMap<>(), new HashMap<>());
         boolean anySays = config.http().middlewares().values().stream()
                 .anyMatch(middleware -> settingOf(middleware).findAny().isPresent());
-        ChainResolver chains = new ChainResolver(config);
+        RequestChainResolver chains = new RequestChainResolver(config);
         for (Router router : config.http().routers().values()) {
             ReplicaMode labelled = rules.labelled().getOrDefault(router.shortName(), ReplicaMode.UNSAID);
             Set<String> hosts = hosts(router, rules);
@@ -56,7 +56,7 @@ record ReplicaModeLabels(Map<String, ReplicaMode> said, Map<String, String> kept
         rules.labelled().forEach((host, labelled) -> {
             labels.say(Set.of(host), labelled);
             // A name is kept by an entry among the rules' names. For a pattern that would keep all names below it too.
-            if (labelled.staysAtHome() && new ClaimedHost(host).isPattern()) {
+            if (labelled.staysAtHome() && new HostNameOrWildcard(host).isPattern()) {
                 labels.keep(Set.of(host), KEPT_BY_LABEL);
             }
         });
@@ -97,7 +97,7 @@ record ReplicaModeLabels(Map<String, ReplicaMode> said, Map<String, String> kept
     private static Set<String> hosts(Router router, DiscoveryRules rules) {
         Set<String> hosts = new HashSet<>();
         router.rule().ifPresent(rule -> {
-            List<ClaimedHost> patterns = HostPatterns.in(rule);
+            List<HostNameOrWildcard> patterns = HostPatterns.in(rule);
             hosts.addAll(rule.hosts());
             patterns.forEach(pattern -> hosts.add(pattern.text()));
             HostPatterns.apexes(rule, patterns.stream().filter(rules::hasEntry).toList())

@@ -8,17 +8,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.HostPatternRouters;
+import org.bolabaden.outrider.fleet.discovery.offers.HostPatternSharingReport;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
-import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
  * Says of each router that a Traefik has whether the other nodes can serve it too, and if not, why. Pure.
@@ -39,20 +39,20 @@ public record RouterSharingRules(NodeName self, DiscoveryRules names, NodeAddres
      * @param wide the routers for visitors that take hosts which they do not name
      */
     public record Judged(
-            List<OfferedRoute> offered,
+            List<AdvertisedRoute> offered,
             List<LocalOnlyRouter> home,
             Set<String> closed,
-            Map<String, OwnContainer> containers,
+            Map<String, LocalRouteContainer> containers,
             List<WildcardRouter> wide,
-            HostPatternRouters patterns) {
+            HostPatternSharingReport patterns) {
 
         /** Returns the facts for patterns, with those of the hosts that no working router has. */
-        public HostPatternRouters patternsBeside(List<ClaimedHost> asked) {
+        public HostPatternSharingReport patternsBeside(List<HostNameOrWildcard> asked) {
             Set<String> routed = Stream.concat(
                             offered.stream().map(route -> route.host().text()),
                             home.stream().flatMap(one -> one.hosts().stream()))
                     .collect(Collectors.toSet());
-            return new HostPatternRouters(
+            return new HostPatternSharingReport(
                     patterns.unlisted(),
                     Stream.concat(
                                     patterns.unserved().stream(),
@@ -79,15 +79,15 @@ public record RouterSharingRules(NodeName self, DiscoveryRules names, NodeAddres
 
     public Judged judge(
             TraefikConfig config, Optional<TraefikVersion> version, NodePublicEntryPoints edge, Instant now) {
-        ChainResolver chains = new ChainResolver(config);
-        List<EntryPointRouters> entryPoints = Stream.of(EdgeScheme.values())
+        RequestChainResolver chains = new RequestChainResolver(config);
+        List<EntryPointRouters> entryPoints = Stream.of(EntryPointScheme.values())
                 .flatMap(scheme -> edge
                         .entryPoint(scheme, config)
                         .map(entryPoint -> new EntryPointRouters(
-                                scheme, config, chains, new HeaderHopPolicy(names, nodes, entryPoint)))
+                                scheme, config, chains, new HeaderForwardingPolicy(names, nodes, entryPoint)))
                         .stream())
                 .toList();
-        return new OfferCollector(
+        return new AdvertisedRouteCollector(
                         new HostPatternSharingRules(new LocalOnlyRules(self, names, config), version),
                         edge.names(),
                         entryPoints,

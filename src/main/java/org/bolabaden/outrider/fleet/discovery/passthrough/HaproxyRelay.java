@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.ActiveCopy;
+import org.bolabaden.outrider.config.registry.ActiveReplicaChoice;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param links one for each node, with or without a copy, so that containers come and go without a reload
  * @param turn the copy that may have sessions; empty while this node chooses by itself, and so ends none
  */
-public record HaproxyRelay(SniName name, List<Link> links, Optional<ActiveCopy> turn) {
+public record HaproxyRelay(SniName name, List<Link> links, Optional<ActiveReplicaChoice> turn) {
     /** The client's address when a connection comes back to this node's Traefik. It is reserved for documentation, so no client has it. */
     public static final String RETURNED = "192.0.2.78";
 

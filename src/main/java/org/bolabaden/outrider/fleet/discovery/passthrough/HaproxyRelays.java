@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
+import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProber;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -19,10 +19,10 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param reached true while this node's Traefik is known to reach its HAProxy
  * @param ownTest the inputs of the connection test to this node's own entry points
  */
-public record HaproxyRelays(List<HaproxyRelay> all, boolean reached, PassthroughPortProbes.Request ownTest) {
+public record HaproxyRelays(List<HaproxyRelay> all, boolean reached, PassthroughPortProber.Request ownTest) {
     /** The state of a node whose HAProxy is missing, or cannot end sessions. */
     public static final HaproxyRelays NONE =
-            new HaproxyRelays(List.of(), false, new PassthroughPortProbes.Request("", true, false));
+            new HaproxyRelays(List.of(), false, new PassthroughPortProber.Request("", true, false));
 
     /**
      * Makes a relay for each held name whose copies stand in for each other. A name keeps it while its containers are stopped.
@@ -53,7 +53,7 @@ public record HaproxyRelays(List<HaproxyRelay> all, boolean reached, Passthrough
                                     entryPoint))));
             all.add(new HaproxyRelay(name, links, Optional.empty()));
         }
-        return new HaproxyRelays(all, reached, new PassthroughPortProbes.Request(own.settings(), own.quiet(), false));
+        return new HaproxyRelays(all, reached, new PassthroughPortProber.Request(own.settings(), own.quiet(), false));
     }
 
     private static List<SniName> names(ElectionOutcome holdings) {

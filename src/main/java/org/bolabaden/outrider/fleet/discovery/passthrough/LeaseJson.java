@@ -3,12 +3,12 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.support.json.SkippableRecord;
+import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 import org.bolabaden.outrider.support.names.HostName;
 
 /** A {@link SniForwardingLease} as JSON. A lease with an invalid name, port or node is left out of its list. */
 @RegisterForReflection
-record LeaseJson(String host, int port, String node, long id, long depth) implements SkippableRecord {
+record LeaseJson(String host, int port, String node, long id, long depth) implements SkipIfInvalidRecord {
     private static final int MAX = 50_000;
     private static final int HIGHEST_PORT = 65_535;
 
@@ -21,7 +21,7 @@ record LeaseJson(String host, int port, String node, long id, long depth) implem
 
     static List<SniForwardingLease> toLeases(List<LeaseJson> list) {
         return list.stream()
-                .filter(one -> SniConditions.isHost(one.host) && one.port > 0 && one.port <= HIGHEST_PORT)
+                .filter(one -> TcpRuleExtraMatchers.isHost(one.host) && one.port > 0 && one.port <= HIGHEST_PORT)
                 .limit(MAX)
                 .filter(one -> HostName.isValid(one.node))
                 .map(one -> new SniForwardingLease(

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
-import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
@@ -27,8 +27,8 @@ public final class LocalSniClaims {
     private static final int LOWEST_PRIORITY = Integer.MIN_VALUE / 2;
 
     private final Map<Integer, PassthroughEntryPoint> entryPoints;
-    private final SharingPolicy policy;
-    private final RouterFaults faults;
+    private final PassthroughSharingPolicy policy;
+    private final RouterPassthroughEligibility faults;
     private final boolean oldRules;
     private final boolean guardsByRouter;
     private final Map<SniName, SniClaim> claims = new TreeMap<>();
@@ -43,10 +43,10 @@ public final class LocalSniClaims {
      * @param visitors the entry point for HTTPS visitors
      */
     public LocalSniClaims(
-            TraefikConfig config, Optional<TraefikVersion> version, Optional<String> visitors, SharingPolicy policy) {
+            TraefikConfig config, Optional<TraefikVersion> version, Optional<String> visitors, PassthroughSharingPolicy policy) {
         this.entryPoints = PassthroughEntryPoint.all(config, visitors);
         this.policy = policy;
-        this.faults = new RouterFaults(config, new ChainResolver(config), visitors);
+        this.faults = new RouterPassthroughEligibility(config, new RequestChainResolver(config), visitors);
         this.oldRules = config.oldRules().orElse(false);
         this.guardsByRouter =
                 version.filter(TraefikVersion::checksTlsOptionsByRouter).isPresent();
@@ -74,7 +74,7 @@ public final class LocalSniClaims {
      * serve it without one. The claim ranks last, so that a working twin gets the connections.
      */
     private void close(PassthroughEntryPoint at, String host, Router broken) {
-        if (SniConditions.isHost(host) && policy.whyOwn(host).isEmpty()) {
+        if (TcpRuleExtraMatchers.isHost(host) && policy.whyOwn(host).isEmpty()) {
             SniName name = new SniName(host, at.port());
             claims.put(
                     name,
@@ -111,12 +111,12 @@ public final class LocalSniClaims {
     }
 
     private void claim(PassthroughEntryPoint at, String host, SniClaim.Kind kind, List<Router> routers) {
-        if (routers.isEmpty() || !SniConditions.isHost(host)) {
+        if (routers.isEmpty() || !TcpRuleExtraMatchers.isHost(host)) {
             keep(routers, host + " is not a fully qualified host name");
             return;
         }
         SniName name = new SniName(host, at.port());
-        String condition = kind == SniClaim.Kind.TCP ? SniConditions.of(routers, host) : "";
+        String condition = kind == SniClaim.Kind.TCP ? TcpRuleExtraMatchers.of(routers, host) : "";
         Router highest = Collections.max(routers, Comparator.comparingInt(Router::priority));
         claims.put(
                 name,
@@ -125,7 +125,7 @@ public final class LocalSniClaims {
                         kind,
                         standing(at, host, routers, condition),
                         highest.shortName(),
-                        SniConditions.canBe(condition) ? condition : "",
+                        TcpRuleExtraMatchers.canBe(condition) ? condition : "",
                         highest.priority(),
                         at.name(),
                         at.isInternal(),
@@ -177,7 +177,7 @@ public final class LocalSniClaims {
             return Optional.of(
                     "it needs TLS passthrough, which needs builtin:traefik-http among this node's templates");
         }
-        if (!SniConditions.canBe(condition)) {
+        if (!TcpRuleExtraMatchers.canBe(condition)) {
             return Optional.of("other nodes cannot use its rule, expected HostSNI with ClientIP and ALPN");
         }
         boolean conflict = routers.getFirst().protocol() == Protocol.HTTP

@@ -29,7 +29,7 @@ public record MisdirectedRequestPaths(String condition, int priority) {
                                 && PassthroughEntryPoint.hosts(router).contains(host))
                 ? orWholeHost(routers.stream()
                         .map(router ->
-                                new MisdirectedRequestPaths(SniConditions.of(List.of(router), host), router.priority()))
+                                new MisdirectedRequestPaths(TcpRuleExtraMatchers.of(List.of(router), host), router.priority()))
                         .toList())
                 : WHOLE_HOST;
     }

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
-import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
+import org.bolabaden.outrider.fleet.discovery.links.TraefikReachabilityMonitor;
+import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProber;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -26,13 +26,13 @@ final class PassthroughChecks {
     // each.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(10);
 
-    private final PassthroughPortProbes tester;
-    private final ContainerChecks containers = new ContainerChecks();
+    private final PassthroughPortProber tester;
+    private final LocalContainerTcpChecks containers = new LocalContainerTcpChecks();
     private final Runnable changed;
     private final PeriodicWorker worker;
 
     private volatile Optional<Work> work = Optional.empty();
-    private volatile PassthroughPortProbes.Results portTests;
+    private volatile PassthroughPortProber.Results portTests;
     private volatile Set<Endpoint> down = Set.of();
     private volatile Set<Endpoint> listening;
 
@@ -40,18 +40,18 @@ final class PassthroughChecks {
     private Deadline allRelaysDue = Deadline.after(IDLE);
 
     private record Work(
-            Map<PassthroughPortProbes.Port, PassthroughPortProbes.Request> questions,
+            Map<PassthroughPortProber.Port, PassthroughPortProber.Request> questions,
             Set<Endpoint> containers,
             Set<Endpoint> relays) {}
 
     PassthroughChecks(
-            Set<PassthroughPortProbes.Port> proven,
+            Set<PassthroughPortProber.Port> proven,
             Set<Endpoint> listening,
-            EdgeWatcher edges,
+            TraefikReachabilityMonitor edges,
             Runnable changed,
             EventSink events) {
-        this.tester = new PassthroughPortProbes(proven, edges, () -> worker().wake());
-        this.portTests = new PassthroughPortProbes.Results(proven, Set.of());
+        this.tester = new PassthroughPortProber(proven, edges, () -> worker().wake());
+        this.portTests = new PassthroughPortProber.Results(proven, Set.of());
         this.listening = listening;
         this.changed = changed;
         this.worker = new PeriodicWorker(
@@ -72,7 +72,7 @@ final class PassthroughChecks {
         }
     }
 
-    PassthroughPortProbes.Results portTests() {
+    PassthroughPortProber.Results portTests() {
         return portTests;
     }
 
@@ -95,7 +95,7 @@ final class PassthroughChecks {
 
     private Duration check(Work now) {
         Set<Endpoint> nextListening = listeningAmong(now.relays());
-        PassthroughPortProbes.Results nextPortTests = tester.run(now.questions());
+        PassthroughPortProber.Results nextPortTests = tester.run(now.questions());
         Set<Endpoint> nextDown = containers.down(now.containers());
         if (!nextPortTests.equals(portTests) || !nextDown.equals(down) || !nextListening.equals(listening)) {
             portTests = nextPortTests;
@@ -114,7 +114,7 @@ final class PassthroughChecks {
             allRelaysDue = Deadline.after(IDLE);
         }
         return relays.stream()
-                .filter(relay -> known.contains(relay) || ContainerChecks.connects(relay))
+                .filter(relay -> known.contains(relay) || LocalContainerTcpChecks.connects(relay))
                 .collect(Collectors.toSet());
     }
 }

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
- * Writes and reads {@link PassthroughOffers} as JSON. An invalid entry is left out, and a claim that is not understood
+ * Writes and reads {@link PassthroughAdvertisement} as JSON. An invalid entry is left out, and a claim that is not understood
  * counts as not shared.
  */
 public final class PassthroughJson {
@@ -35,7 +35,7 @@ public final class PassthroughJson {
 
     private PassthroughJson() {}
 
-    public static void write(PassthroughOffers offers, ObjectNode into) {
+    public static void write(PassthroughAdvertisement offers, ObjectNode into) {
         ArrayNode claims = into.putArray("claims");
         offers.claims().forEach(claim -> write(claim, write(claim.name(), claims)));
         offers.stopped()
@@ -89,8 +89,8 @@ public final class PassthroughJson {
         return into.addObject().put("host", name.host()).put("port", name.port());
     }
 
-    public static PassthroughOffers read(JsonNode from) {
-        return new PassthroughOffers(
+    public static PassthroughAdvertisement read(JsonNode from) {
+        return new PassthroughAdvertisement(
                 named(from.path("claims")).map(PassthroughJson::claim).toList(),
                 named(from.path("stopped")).map(PassthroughJson::stopped).toList(),
                 leases(from));
@@ -129,7 +129,7 @@ public final class PassthroughJson {
         Optional<SniClaim.Kind> kind = constant(from.path("kind"), SniClaim.Kind.values());
         String condition = from.path("condition").asText();
         boolean understood = kind.isPresent()
-                && SniConditions.canBe(condition)
+                && TcpRuleExtraMatchers.canBe(condition)
                 && from.propertyStream().allMatch(field -> CLAIM_KEYS.contains(field.getKey()));
         return new SniClaim(
                 name(from),
@@ -161,7 +161,7 @@ public final class PassthroughJson {
 
     private static Stream<JsonNode> named(JsonNode list) {
         return list.valueStream()
-                .filter(one -> SniConditions.isHost(one.path("host").asText()))
+                .filter(one -> TcpRuleExtraMatchers.isHost(one.path("host").asText()))
                 .filter(one -> one.path("port").asInt() > 0 && one.path("port").asInt() <= HIGHEST_PORT)
                 .limit(MAX);
     }

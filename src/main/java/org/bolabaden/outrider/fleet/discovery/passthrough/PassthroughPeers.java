@@ -25,7 +25,7 @@ public record PassthroughPeers(
         Map<NodeName, Peer> peers,
         Map<NodeName, Set<String>> refused,
         List<String> addresses,
-        PassthroughOutages outages,
+        UnavailablePassthroughReplicas outages,
         List<String> former,
         HaproxyRelays relays) {
 
@@ -36,7 +36,7 @@ public record PassthroughPeers(
             Map<NodeName, Peer> peers,
             Map<NodeName, Set<String>> refused,
             List<String> addresses,
-            PassthroughOutages outages) {
+            UnavailablePassthroughReplicas outages) {
         this(self, members, peers, refused, addresses, outages, List.of(), HaproxyRelays.NONE);
     }
 
@@ -67,7 +67,7 @@ public record PassthroughPeers(
      * @param quiet whether its Traefik logs nothing for a test connection
      */
     public record Peer(
-            Optional<Endpoint> edge, PassthroughOffers offers, Set<String> httpsHosts, String settings, boolean quiet) {
+            Optional<Endpoint> edge, PassthroughAdvertisement offers, Set<String> httpsHosts, String settings, boolean quiet) {
         /** Returns the address of its entry point for a name with that {@link SniName#port}. */
         Optional<Endpoint> entryPoint(int port) {
             return edge.map(visitors -> port == SniName.VISITORS ? visitors : new Endpoint(visitors.host(), port));

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.ActiveCopy;
+import org.bolabaden.outrider.config.registry.ActiveReplicaChoice;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
+import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProber;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -32,7 +32,7 @@ final class PassthroughPlan {
     record Outcome(
             PassthroughRouters routers,
             List<SniRouteStatus> names,
-            List<PassthroughCopies> copies,
+            List<PassthroughReplicas> copies,
             Map<SniName, String> lasting) {}
 
     PassthroughPlan(LocalSniClaims local, List<SniClaim> claims, PassthroughPeers fleet) {
@@ -97,8 +97,8 @@ final class PassthroughPlan {
      * Returns the other nodes' entry points to test. Nodes with a twin of a local container are included, so that they
      * can take over at once when it stops.
      */
-    Map<PassthroughPortProbes.Port, PassthroughPortProbes.Request> questions() {
-        Map<PassthroughPortProbes.Port, PassthroughPortProbes.Request> questions = new HashMap<>();
+    Map<PassthroughPortProber.Port, PassthroughPortProber.Request> questions() {
+        Map<PassthroughPortProber.Port, PassthroughPortProber.Request> questions = new HashMap<>();
         choices.stream()
                 .filter(choice -> choice.entryPoint().isPresent())
                 .forEach(choice -> choice.others().stream()
@@ -106,7 +106,7 @@ final class PassthroughPlan {
                         .forEach(other -> other.testedPort()
                                 .ifPresent(testedPort -> questions.merge(
                                         testedPort,
-                                        new PassthroughPortProbes.Request(
+                                        new PassthroughPortProber.Request(
                                                 other.peer().settings(),
                                                 other.peer().quiet(),
                                                 choice.wanted().size() > 1
@@ -124,10 +124,10 @@ final class PassthroughPlan {
     }
 
     /** Returns the {@link #questions}, and this node's own entry points to which relays lead. */
-    Map<PassthroughPortProbes.Port, PassthroughPortProbes.Request> allQuestions() {
-        Map<PassthroughPortProbes.Port, PassthroughPortProbes.Request> all = questions();
+    Map<PassthroughPortProber.Port, PassthroughPortProber.Request> allQuestions() {
+        Map<PassthroughPortProber.Port, PassthroughPortProber.Request> all = questions();
         sharedHere()
-                .flatMap(choice -> RelayRouting.ownPort(choice).stream())
+                .flatMap(choice -> HaproxyRelayRouting.ownPort(choice).stream())
                 .forEach(port -> all.put(port, fleet.relays().ownTest()));
         return all;
     }
@@ -137,26 +137,26 @@ final class PassthroughPlan {
     }
 
     /** Returns the fleet's choice among the name's copies, if this node follows it. */
-    Optional<ActiveCopy> turn(SniName name) {
+    Optional<ActiveReplicaChoice> turn(SniName name) {
         return choices.stream()
                 .filter(choice -> choice.name().equals(name))
                 .findFirst()
                 .flatMap(SniRouteDecision::turn);
     }
 
-    Outcome outcome(SniForwardingLeases leases, PassthroughPortProbes.Results portTests, Set<Endpoint> listening) {
+    Outcome outcome(SniForwardingLeases leases, PassthroughPortProber.Results portTests, Set<Endpoint> listening) {
         Map<SniName, Set<NodeName>> usable = leases.usable(fleet.self(), fleet.leases());
         Map<SniName, PassthroughRouters.Tcp> tcp = new TreeMap<>();
         List<PassthroughRouters.Misdirected> misdirected = new ArrayList<>();
         List<SniRouteStatus> names = new ArrayList<>();
-        List<PassthroughCopies> copies = new ArrayList<>();
+        List<PassthroughReplicas> copies = new ArrayList<>();
         List<PassthroughRouters.Tcp> aboveLabels =
                 new ArrayList<>(closedToFormerNodes().toList());
         Map<SniName, String> lasting = new TreeMap<>();
         for (SniRouteDecision choice : choices) {
             SniRouterBuilder routing =
                     new SniRouterBuilder(choice, leases, usable.getOrDefault(choice.name(), Set.of()), portTests);
-            RelayRouting relay = new RelayRouting(choice, listening, portTests);
+            HaproxyRelayRouting relay = new HaproxyRelayRouting(choice, listening, portTests);
             routing.router().map(relay::relayed).ifPresent(router -> tcp.put(choice.name(), router));
             relay.ownRouter().ifPresent(aboveLabels::add);
             relay.whyLasting().ifPresent(why -> lasting.put(choice.name(), why));

@@ -20,9 +20,9 @@ public final class PassthroughRouting {
     private final Optional<LocalSniClaims> local;
     private final Optional<PassthroughPlan> plan;
     private final Optional<PassthroughPlan.Outcome> outcome;
-    private final PassthroughOffers offers;
-    private final PassthroughFile.Content toStore;
-    private final PassthroughFacts facts;
+    private final PassthroughAdvertisement offers;
+    private final PassthroughStateFile.Content toStore;
+    private final PassthroughObservedState facts;
     private final List<HaproxyRelay> relays;
 
     private PassthroughRouting(
@@ -30,12 +30,12 @@ public final class PassthroughRouting {
             List<SniClaim> claims,
             List<RecentlyStoppedSni> stopped,
             PassthroughPeers fleet,
-            PassthroughFacts facts,
+            PassthroughObservedState facts,
             Instant now) {
         SniForwardingLeases stored = facts.stored().leases();
         this.local = local;
         this.facts = facts;
-        this.offers = new PassthroughOffers(claims, stopped, stored);
+        this.offers = new PassthroughAdvertisement(claims, stopped, stored);
         this.plan = local.map(own -> new PassthroughPlan(own, claims, fleet));
         Optional<PassthroughPlan> acting = facts.purging() ? Optional.empty() : plan;
         this.outcome = acting.map(known -> known.outcome(stored, facts.portTests(), facts.listening()));
@@ -47,7 +47,7 @@ public final class PassthroughRouting {
         long loaded = local.filter(LocalSniClaims::writesRouters).isPresent()
                 ? facts.loaded().orElse(UNSEEN)
                 : stored.retired();
-        this.toStore = acting.map(known -> new PassthroughFile.Content(
+        this.toStore = acting.map(known -> new PassthroughStateFile.Content(
                         stored.next(known.input(loaded), now), facts.portTests().trusting()))
                 .orElse(facts.stored());
     }
@@ -59,9 +59,9 @@ public final class PassthroughRouting {
      */
     public static PassthroughRouting decide(
             Optional<LocalSniClaims> local,
-            PassthroughOffers ranked,
+            PassthroughAdvertisement ranked,
             PassthroughPeers fleet,
-            PassthroughFacts facts,
+            PassthroughObservedState facts,
             Instant now) {
         List<SniClaim> claims = local.map(own -> ranked.dated(own.claims(), SniClaim::since).stream()
                         .map(claim ->
@@ -73,7 +73,7 @@ public final class PassthroughRouting {
         return new PassthroughRouting(local, claims, ranked.stopped(), fleet, facts, now);
     }
 
-    private static boolean isDown(SniClaim claim, LocalSniClaims own, PassthroughFacts facts) {
+    private static boolean isDown(SniClaim claim, LocalSniClaims own, PassthroughObservedState facts) {
         List<Endpoint> containers = own.containers(claim.name());
         return !containers.isEmpty() && facts.down().containsAll(containers);
     }
@@ -97,7 +97,7 @@ public final class PassthroughRouting {
     }
 
     /** Returns the copies of each passed name that this node is to serve. */
-    public List<PassthroughCopies> copies() {
+    public List<PassthroughReplicas> copies() {
         return outcome.map(PassthroughPlan.Outcome::copies).orElse(List.of());
     }
 
@@ -112,12 +112,12 @@ public final class PassthroughRouting {
     }
 
     /** Returns what this node tells its peers: its names, and the leases that it asks for and grants. */
-    public PassthroughOffers offers() {
+    public PassthroughAdvertisement offers() {
         return offers;
     }
 
     /** Returns what has to be on the disk before the next decision. */
-    public PassthroughFile.Content toStore() {
+    public PassthroughStateFile.Content toStore() {
         return toStore;
     }
 
@@ -130,12 +130,12 @@ public final class PassthroughRouting {
     }
 
     /** Returns the leases that the owners remember of this node, brought up to date; empty if they remember none. */
-    Optional<PassthroughFile.Content> recalled(Instant now) {
+    Optional<PassthroughStateFile.Content> recalled(Instant now) {
         return plan.map(known -> known.input(UNSEEN)).flatMap(input -> {
             SniForwardingLeases leases = SniForwardingLeases.recalled(input);
             return leases.asked().isEmpty()
                     ? Optional.empty()
-                    : Optional.of(new PassthroughFile.Content(
+                    : Optional.of(new PassthroughStateFile.Content(
                             leases.next(input, now), facts.portTests().trusting()));
         });
     }

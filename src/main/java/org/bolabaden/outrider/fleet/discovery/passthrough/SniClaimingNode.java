@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 import java.util.Comparator;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
+import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProber;
 
 /** Another node that has routers for a name. */
 record SniClaimingNode(NodeName node, PassthroughPeers.Peer peer, SniClaim claim) {
@@ -18,9 +18,9 @@ record SniClaimingNode(NodeName node, PassthroughPeers.Peer peer, SniClaim claim
             .thenComparing(SniClaimingNode::node);
 
     /** Returns the address to which connections for this claimant go; empty while the node's name is not resolved. */
-    Optional<PassthroughPortProbes.Port> testedPort() {
+    Optional<PassthroughPortProber.Port> testedPort() {
         int port = claim.name().port();
-        return peer.entryPoint(port).map(address -> new PassthroughPortProbes.Port(address, port));
+        return peer.entryPoint(port).map(address -> new PassthroughPortProber.Port(address, port));
     }
 
     boolean precedes(NodeName other, SniClaim its) {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.ownership.Claim;
-import org.bolabaden.outrider.fleet.ownership.PortOrName;
+import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 
 /**
  * A TLS server name at one entry point.
@@ -20,10 +20,10 @@ public record SniName(String host, int port) implements Comparable<SniName> {
     private static final int LONGEST_BEFORE_PORT = 247;
 
     /** Returns the name of a held place; empty if it is no passed name. A peer may have reported any text. */
-    public static Optional<SniName> of(PortOrName place) {
+    public static Optional<SniName> of(PortOrHostName place) {
         return Optional.of(place)
-                .filter(one -> one.kind() == PortOrName.Kind.PASSED
-                        && SniConditions.isHost(one.host())
+                .filter(one -> one.kind() == PortOrHostName.Kind.PASSED
+                        && TcpRuleExtraMatchers.isHost(one.host())
                         && one.detail().matches("[1-9][0-9]{0,4}"))
                 .map(one -> new SniName(one.host(), Integer.parseInt(one.detail())))
                 .filter(name -> name.port() <= HIGHEST_PORT);

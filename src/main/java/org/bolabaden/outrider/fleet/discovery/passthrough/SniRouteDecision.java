@@ -3,9 +3,9 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.ActiveCopy;
+import org.bolabaden.outrider.config.registry.ActiveReplicaChoice;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
-import org.bolabaden.outrider.fleet.ownership.PortOrName;
+import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 
 /**
  * Decides what this node does with the connections for one name. Pure.
@@ -59,13 +59,13 @@ record SniRouteDecision(
     }
 
     /** Returns the fleet's choice among the copies. It does not count while a {@code one-at-a-time} copy in turn has no router, or is no twin. */
-    Optional<ActiveCopy> turn() {
+    Optional<ActiveReplicaChoice> turn() {
         if (own.filter(claim -> !claim.isShared()).isPresent()) {
             return Optional.empty();
         }
         return fleet.outages()
                 .holdings()
-                .at(PortOrName.passed(name.host(), name.port()))
+                .at(PortOrHostName.passed(name.host(), name.port()))
                 .flatMap(holding -> holding.turn()
                         .filter(turn -> holding.copies().isSingle()
                                 || turn.node().isEmpty()
@@ -80,7 +80,7 @@ record SniRouteDecision(
                 && turn().filter(turn -> !turn.isAt(fleet.self())).isPresent();
     }
 
-    private List<SniClaimingNode> inTurn(ActiveCopy turn) {
+    private List<SniClaimingNode> inTurn(ActiveReplicaChoice turn) {
         return shared().filter(other -> turn.isAt(other.node())).toList();
     }
 

@@ -10,7 +10,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
+import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProber;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 
@@ -24,7 +24,7 @@ record SniRouterBuilder(
         SniRouteDecision choice,
         SniForwardingLeases leases,
         Set<NodeName> granted,
-        PassthroughPortProbes.Results portTests) {
+        PassthroughPortProber.Results portTests) {
     private static final String CONTAINER_DOWN = "its container does not accept connections";
 
     /**
@@ -41,7 +41,7 @@ record SniRouterBuilder(
                 .or(() -> usable.stream().findFirst());
     }
 
-    private static boolean isIn(Set<PassthroughPortProbes.Port> set, SniClaimingNode owner) {
+    private static boolean isIn(Set<PassthroughPortProber.Port> set, SniClaimingNode owner) {
         return owner.testedPort().filter(set::contains).isPresent();
     }
 
@@ -80,7 +80,7 @@ record SniRouterBuilder(
                 claim.rule(),
                 priority,
                 at.name(),
-                target().flatMap(SniClaimingNode::testedPort).map(PassthroughPortProbes.Port::address));
+                target().flatMap(SniClaimingNode::testedPort).map(PassthroughPortProber.Port::address));
     }
 
     /**
@@ -182,13 +182,13 @@ record SniRouterBuilder(
     }
 
     /** Returns the state of each copy; empty if the name stays at home, or this node is not set up to pass it on. */
-    Optional<PassthroughCopies> copies() {
+    Optional<PassthroughReplicas> copies() {
         Optional<SniClaim> own = choice.own().filter(SniClaim::isShared);
         if (own.isEmpty() && (choice.own().isPresent() || choice.whyNotPassed().isPresent())) {
             return Optional.empty();
         }
         Optional<NodeName> chosen = target().map(SniClaimingNode::node);
-        List<PassthroughCopies.Copy> all = Stream.concat(
+        List<PassthroughReplicas.Copy> all = Stream.concat(
                         own.map(claim -> ownCopy(claim, chosen.isEmpty() && !choice.isKeptOut())).stream(),
                         choice.others().stream()
                                 .filter(other -> other.claim().isShared())
@@ -200,7 +200,7 @@ record SniRouterBuilder(
                         : choice.earlierInTurn().stream().findFirst().map(this::whyOutOfTurn);
         return all.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new PassthroughCopies(choice.name(), choice.copies(), all, outOfTurn, split()));
+                : Optional.of(new PassthroughReplicas(choice.name(), choice.copies(), all, outOfTurn, split()));
     }
 
     /** A connection goes to one node as a whole, so its requests cannot reach paths that only another node has. */
@@ -217,11 +217,11 @@ record SniRouterBuilder(
                 : Optional.empty();
     }
 
-    private PassthroughCopies.Copy ownCopy(SniClaim claim, boolean chosen) {
+    private PassthroughReplicas.Copy ownCopy(SniClaim claim, boolean chosen) {
         NodeName self = choice.fleet().self();
         boolean drained = choice.fleet().outages().isDrained(self, choice.name());
         boolean down = claim.standing() == SniClaim.Standing.DOWN && !drained;
-        return new PassthroughCopies.Copy(
+        return new PassthroughReplicas.Copy(
                 self,
                 down ? BackendVerdict.Status.DOWN : BackendVerdict.Status.UP,
                 drained,
@@ -230,13 +230,13 @@ record SniRouterBuilder(
                 down ? CONTAINER_DOWN : "Traefik has the router " + claim.router());
     }
 
-    private PassthroughCopies.Copy copy(SniClaimingNode owner, Optional<NodeName> chosen) {
-        PassthroughOutages outages = choice.fleet().outages();
+    private PassthroughReplicas.Copy copy(SniClaimingNode owner, Optional<NodeName> chosen) {
+        UnavailablePassthroughReplicas outages = choice.fleet().outages();
         boolean drained = outages.isDrained(owner.node(), choice.name());
         boolean gets = chosen.equals(Optional.of(owner.node()));
         boolean inUse = gets || leases.isEnding(choice.name(), owner.node());
-        BiFunction<BackendVerdict.Status, String, PassthroughCopies.Copy> copy =
-                (health, why) -> new PassthroughCopies.Copy(owner.node(), health, drained, gets, inUse, why);
+        BiFunction<BackendVerdict.Status, String, PassthroughReplicas.Copy> copy =
+                (health, why) -> new PassthroughReplicas.Copy(owner.node(), health, drained, gets, inUse, why);
         if (outages.isUnreachable(owner)) {
             return copy.apply(BackendVerdict.Status.DOWN, "the Traefik of " + owner.node() + " does not answer");
         }

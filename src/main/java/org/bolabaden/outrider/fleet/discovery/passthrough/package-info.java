@@ -9,8 +9,8 @@
  * <ul>
  *   <li>As an owner, {@code LocalSniClaims} sorts the routers into claims and unshared routers.
  *   <li>As the visitor's node, {@code SniRouteDecision} picks the owner of each name, and {@code PassthroughPlan} makes the routers.
- *   <li>{@code RelayRouting} leads {@code one-at-a-time} names through HAProxy, which ends their sessions when the turn passes.
- *   <li>{@code PassthroughFactSource} has the threads' state, and writes the files.
+ *   <li>{@code HaproxyRelayRouting} leads {@code one-at-a-time} names through HAProxy, which ends their sessions when the turn passes.
+ *   <li>{@code PassthroughStateCollector} has the threads' state, and writes the files.
  * </ul>
  */
 @NullMarked

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -23,7 +23,7 @@ public record AccessControlMismatch(SharedRoute route) {
         return routes.stream()
                 .filter(route -> route.owners().size() > 1 && route.route().login() && !route.isGone())
                 .filter(route -> route.owners().values().stream()
-                                .map(OfferedRoute::protection)
+                                .map(AdvertisedRoute::protection)
                                 .filter(Claim.Guard::isNamed)
                                 .map(Claim.Guard::named)
                                 .distinct()

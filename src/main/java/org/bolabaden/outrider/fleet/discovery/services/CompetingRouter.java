@@ -3,10 +3,10 @@ package org.bolabaden.outrider.fleet.discovery.services;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 
 /**
  * One of the routers, on any node, that may take requests for a host.
@@ -34,8 +34,8 @@ public record CompetingRouter(String rule, int priority, Kind kind) {
     }
 
     /** Returns all routers for one host at one entry point, as this node sees them. */
-    static List<CompetingRouter> of(NodeName self, EdgeScheme scheme, HostOffers host) {
-        List<NodeOffers.HomeRouter> refused =
+    static List<CompetingRouter> of(NodeName self, EntryPointScheme scheme, HostNameRouters host) {
+        List<NodeRouteAdvertisement.HomeRouter> refused =
                 new LocalOnlyDenyRules(self, host).refused(scheme).toList();
         Stream<CompetingRouter> routes = host.routes().entrySet().stream()
                 .flatMap(node -> node.getValue().stream()
@@ -54,11 +54,11 @@ public record CompetingRouter(String rule, int priority, Kind kind) {
                 .toList();
     }
 
-    private static Kind kind(OfferedRoute route, boolean here) {
+    private static Kind kind(AdvertisedRoute route, boolean here) {
         return route.gone().isPresent() ? Kind.NONE : here ? Kind.LABEL : Kind.STAND_IN;
     }
 
-    private static Stream<CompetingRouter> of(Stream<NodeOffers.HomeRouter> routers, EdgeScheme scheme, Kind kind) {
+    private static Stream<CompetingRouter> of(Stream<NodeRouteAdvertisement.HomeRouter> routers, EntryPointScheme scheme, Kind kind) {
         return routers.filter(router -> router.schemes().contains(scheme))
                 .map(router -> new CompetingRouter(router.rule(), router.priority(), kind));
     }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
+import org.bolabaden.outrider.fleet.discovery.own.LocalRouteContainer;
 
 /**
  * A node's copy of a discovered route.
@@ -19,10 +19,10 @@ import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
  *     it now
  */
 public record DiscoveredBackend(
-        Backend backend, String route, boolean twin, boolean gone, Optional<OwnContainer> container) {
+        Backend backend, String route, boolean twin, boolean gone, Optional<LocalRouteContainer> container) {
 
     /** Returns the backends of the routes that this node serves. Pure. */
-    public static List<DiscoveredBackend> all(SharedServices shared, Map<String, OwnContainer> containers) {
+    public static List<DiscoveredBackend> all(DiscoveredServicesMergeResult shared, Map<String, LocalRouteContainer> containers) {
         return shared.routes().stream()
                 .flatMap(route -> shared.registry().service(route.name()).stream()
                         .flatMap(service -> service.backends().stream())
@@ -31,7 +31,7 @@ public record DiscoveredBackend(
     }
 
     private static Stream<DiscoveredBackend> of(
-            Backend backend, SharedRoute route, Map<String, OwnContainer> containers) {
+            Backend backend, SharedRoute route, Map<String, LocalRouteContainer> containers) {
         return Stream.ofNullable(route.owners().get(backend.node()))
                 .map(offered -> new DiscoveredBackend(
                         backend,

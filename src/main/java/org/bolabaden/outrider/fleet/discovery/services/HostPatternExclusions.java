@@ -11,24 +11,24 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.HostClaim;
+import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Section;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.passthrough.RecentlyStoppedSni;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.ownership.Claim;
-import org.bolabaden.outrider.fleet.ownership.RejectedClaim;
-import org.bolabaden.outrider.fleet.traefik.model.HostHidingRuleRewriter;
+import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -40,13 +40,13 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param files the registry of services.yaml, with the services of Outrider's own labels
  */
 record HostPatternExclusions(
-        NodeName self, Map<NodeName, NodeOffers> offers, Registry files, List<RejectedClaim> refused) {
+        NodeName self, Map<NodeName, NodeRouteAdvertisement> offers, Registry files, List<RejectedHostNameClaim> refused) {
 
     // Traefik compiles each matcher anew at every change, so names share one.
     private static final int NAMES_IN_A_MATCHER = 50;
 
     /** The router of a pattern at one entry point. */
-    record Ranked(ClaimedHost pattern, String rule, EdgeScheme scheme, int priority) {}
+    record Ranked(HostNameOrWildcard pattern, String rule, EntryPointScheme scheme, int priority) {}
 
     /** Returns the rules of all these requests; none for a named host. */
     List<String> of(Ranked router) {
@@ -78,7 +78,7 @@ record HostPatternExclusions(
     }
 
     private static List<String> texts(Ranked router, Supplier<Stream<Rule>> found) {
-        ClaimedHost pattern = router.pattern();
+        HostNameOrWildcard pattern = router.pattern();
         if (!pattern.isPattern()) {
             return List.of();
         }
@@ -95,7 +95,7 @@ record HostPatternExclusions(
                         names.stream()
                                 .filter(name -> pattern.covers(name) && HostName.isValid(name))
                                 .gather(Gatherers.windowFixed(NAMES_IN_A_MATCHER))
-                                .map(some -> HostHidingRuleRewriter.pattern("(?:" + String.join("|", some) + ")")),
+                                .map(some -> HostToRegexpRewriter.pattern("(?:" + String.join("|", some) + ")")),
                         rules.stream().filter(rule -> !rule.isEmpty()))
                 .toList();
     }
@@ -118,8 +118,8 @@ record HostPatternExclusions(
     }
 
     private Stream<Rule> ofNode(NodeName node, Ranked router) {
-        NodeOffers said = Objects.requireNonNull(offers.get(node));
-        ClaimedHost pattern = router.pattern();
+        NodeRouteAdvertisement said = Objects.requireNonNull(offers.get(node));
+        HostNameOrWildcard pattern = router.pattern();
         return Stream.of(
                         routesBelow(node, router)
                                 .filter(route -> isWithheld(node, route, router))
@@ -133,7 +133,7 @@ record HostPatternExclusions(
                                 .filter(host ->
                                         !isServed(HostPatterns.matcher(host).text()))
                                 .map(HostPatterns::matcher),
-                        router.scheme() == EdgeScheme.HTTPS ? withoutOurTls(said) : Stream.<Rule>empty(),
+                        router.scheme() == EntryPointScheme.HTTPS ? withoutOurTls(said) : Stream.<Rule>empty(),
                         said.wide().stream()
                                 .filter(wide -> wide.scheme() == router.scheme())
                                 .flatMap(
@@ -144,7 +144,7 @@ record HostPatternExclusions(
                 .flatMap(Function.identity());
     }
 
-    private Stream<OfferedRoute> routesBelow(NodeName node, Ranked router) {
+    private Stream<AdvertisedRoute> routesBelow(NodeName node, Ranked router) {
         return Objects.requireNonNull(offers.get(node)).routes().stream()
                 .filter(route -> !route.host().equals(router.pattern())
                         && router.pattern().covers(route.host().text())
@@ -157,7 +157,7 @@ record HostPatternExclusions(
                         && home.schemes().contains(router.scheme()));
     }
 
-    private static int priority(OfferedRoute route, Ranked router) {
+    private static int priority(AdvertisedRoute route, Ranked router) {
         return route.variant(router.scheme()).orElseThrow().priority();
     }
 
@@ -166,14 +166,14 @@ record HostPatternExclusions(
         return priority >= router.priority() && priority <= router.priority() + 2L;
     }
 
-    private boolean isWithheld(NodeName node, OfferedRoute route, Ranked router) {
+    private boolean isWithheld(NodeName node, AdvertisedRoute route, Ranked router) {
         boolean guarded = !route.protection().equals(Claim.Guard.NONE);
         return isServed(node, route)
                 ? guarded && !isNear(priority(route, router), router)
                 : guarded || !isServed(route.rule());
     }
 
-    private boolean isServed(NodeName node, OfferedRoute route) {
+    private boolean isServed(NodeName node, AdvertisedRoute route) {
         return route.gone().isEmpty()
                 && !isRefused(node, route)
                 && offers.values().stream()
@@ -187,15 +187,15 @@ record HostPatternExclusions(
                         .anyMatch(route -> route.rule().equals(rule) && isServed(node.getKey(), route)));
     }
 
-    private boolean isRefused(NodeName node, OfferedRoute route) {
+    private boolean isRefused(NodeName node, AdvertisedRoute route) {
         return refused.stream()
-                .map(RejectedClaim::claim)
+                .map(RejectedHostNameClaim::claim)
                 .anyMatch(claim ->
                         claim.node().equals(node) && claim.requests().rule().equals(route.rule()));
     }
 
     /** A catch-all that also names a host, as for a bare domain, keeps that host no more than any other. */
-    private static boolean isLowerCatchAll(NodeOffers said, HomeRouter home, Ranked router) {
+    private static boolean isLowerCatchAll(NodeRouteAdvertisement said, HomeRouter home, Ranked router) {
         return home.priority() < router.priority()
                 && said.wide().stream()
                         .filter(wide -> wide.at(home.host()).equals(Optional.of(home)))
@@ -208,14 +208,14 @@ record HostPatternExclusions(
         return home.rule().isEmpty() ? HostPatterns.matcher(home.host()) : Rule.asWritten(home.rule());
     }
 
-    private static Stream<Rule> withoutOurTls(NodeOffers said) {
+    private static Stream<Rule> withoutOurTls(NodeRouteAdvertisement said) {
         Stream<String> passed = Stream.concat(
                         said.passed().claims().stream().map(SniClaim::name),
                         said.passed().stopped().stream().map(RecentlyStoppedSni::name))
                 .filter(name -> name.port() == SniName.VISITORS)
                 .map(SniName::host);
         return Stream.concat(said.closed().stream(), passed)
-                .map(ClaimedHost::new)
+                .map(HostNameOrWildcard::new)
                 .filter(host -> !host.isPattern())
                 .map(HostPatterns::matcher);
     }
@@ -225,9 +225,9 @@ record HostPatternExclusions(
      * router: each node's ranks by its priority there, as it does beside a named host.
      */
     private boolean staysAtHome(NodeName node, Rule rule, int priority, Ranked router) {
-        ClaimedHost pattern = router.pattern();
-        List<ClaimedHost> own = HostPatterns.in(rule);
-        List<ClaimedHost> unshared =
+        HostNameOrWildcard pattern = router.pattern();
+        List<HostNameOrWildcard> own = HostPatterns.in(rule);
+        List<HostNameOrWildcard> unshared =
                 own.stream().filter(one -> !isOffered(node, rule, one)).toList();
         if (unshared.contains(pattern)) {
             boolean sameRule = isUnder(rule, pattern, router.rule());
@@ -242,19 +242,19 @@ record HostPatternExclusions(
         return own.size() == unshared.size() && !takesUsualNames && priority >= router.priority();
     }
 
-    private boolean isOffered(NodeName node, Rule rule, ClaimedHost pattern) {
+    private boolean isOffered(NodeName node, Rule rule, HostNameOrWildcard pattern) {
         return Objects.requireNonNull(offers.get(node)).routes().stream()
                 .anyMatch(route -> route.host().equals(pattern) && isUnder(rule, pattern, route.rule()));
     }
 
-    private static boolean isUnder(Rule rule, ClaimedHost pattern, String restricted) {
+    private static boolean isUnder(Rule rule, HostNameOrWildcard pattern, String restricted) {
         return HostPatterns.restricted(rule, pattern).map(Rule::text).equals(Optional.of(restricted));
     }
 
-    private Stream<Rule> written(ClaimedHost pattern) {
+    private Stream<Rule> written(HostNameOrWildcard pattern) {
         Stream<Rule> services = files.services().values().stream()
-                .filter(service -> service.section() == Section.HTTP)
-                .flatMap(service -> HostClaim.of(service).stream())
+                .filter(service -> service.section() == ServicesYamlSection.HTTP)
+                .flatMap(service -> HostPathRoute.of(service).stream())
                 .filter(claim -> claim.host().isWild()
                         ? claim.host().text().contains(".")
                         : pattern.covers(claim.host().text()))
@@ -266,15 +266,15 @@ record HostPatternExclusions(
         return Stream.concat(services, excluded);
     }
 
-    private static Rule ofWritten(HostClaim claim) {
+    private static Rule ofWritten(HostPathRoute claim) {
         Rule host = ofGlob(claim.host().text(), "[^.]+");
-        String path = HostClaim.stem(claim.path());
+        String path = HostPathRoute.stem(claim.path());
         if (claim.path().isEmpty()) {
             return host;
         }
         List<Rule> paths = List.of(
                 Rule.Matcher.of("path", List.of(path.isEmpty() ? "/" : path)),
-                Rule.Matcher.of(HostClaim.isExact(claim.path()) ? "path" : "pathprefix", List.of(path + "/")));
+                Rule.Matcher.of(HostPathRoute.isExact(claim.path()) ? "path" : "pathprefix", List.of(path + "/")));
         return new Rule.All(List.of(host, new Rule.Any(paths)));
     }
 
@@ -282,6 +282,6 @@ record HostPatternExclusions(
         return glob.contains("*")
                 ? Rule.Matcher.of(
                         "hostregexp", List.of("^" + glob.replace(".", "[.]").replace("*", star) + "[.]?$"))
-                : HostPatterns.matcher(new ClaimedHost(glob));
+                : HostPatterns.matcher(new HostNameOrWildcard(glob));
     }
 }

@@ -3,24 +3,24 @@ package org.bolabaden.outrider.fleet.discovery.services;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedSchemeRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRouter;
 
 /**
  * Finds the requests that this node must refuse because they belong to a router that another node does not share. On
  * one host that router would get them, perhaps to refuse them. Here they would fall to a lower router, such as the open
  * one for the rest of the host. Pure.
  */
-record LocalOnlyDenyRules(NodeName self, HostOffers host) {
+record LocalOnlyDenyRules(NodeName self, HostNameRouters host) {
 
     Stream<NodeForwardingConfig.Closed> closed() {
         return Stream.concat(
-                        Stream.of(EdgeScheme.values())
+                        Stream.of(EntryPointScheme.values())
                                 .flatMap(scheme -> refused(scheme).map(router -> closed(router, scheme))),
-                        withTlsOptions().map(router -> closed(router, EdgeScheme.HTTPS)))
+                        withTlsOptions().map(router -> closed(router, EntryPointScheme.HTTPS)))
                 .distinct();
     }
 
@@ -40,7 +40,7 @@ record LocalOnlyDenyRules(NodeName self, HostOffers host) {
      * Returns the unshared routers of other nodes whose requests this node must refuse for that scheme, because they
      * would otherwise fall to a router of lower priority.
      */
-    Stream<HomeRouter> refused(EdgeScheme scheme) {
+    Stream<HomeRouter> refused(EntryPointScheme scheme) {
         if (isEachNodesOwn()) {
             return Stream.empty();
         }
@@ -69,7 +69,7 @@ record LocalOnlyDenyRules(NodeName self, HostOffers host) {
      * node anyway, and so need not refuse them. That holds if only that node offers routes for the host, one of them
      * covers the whole host, and no unshared router here ranks between that route and {@code shadow}.
      */
-    private boolean getsAllRequests(NodeName node, HomeRouter shadow, EdgeScheme scheme) {
+    private boolean getsAllRequests(NodeName node, HomeRouter shadow, EntryPointScheme scheme) {
         return host.routes().keySet().equals(Set.of(node))
                 && host.routesOf(node).stream()
                         .filter(route -> route.whole() && route.gone().isEmpty())
@@ -78,16 +78,16 @@ record LocalOnlyDenyRules(NodeName self, HostOffers host) {
                                 .noneMatch(priority -> priority >= whole.priority() && priority < shadow.priority()));
     }
 
-    private boolean hasRouterBelow(HomeRouter shadow, EdgeScheme scheme) {
+    private boolean hasRouterBelow(HomeRouter shadow, EntryPointScheme scheme) {
         IntStream offered = host.allRoutes()
                 .flatMap(route -> route.variant(scheme).stream())
-                .mapToInt(OfferedSchemeRouter::priority);
-        return shadow.priority() > PriorityScale.PATTERNS
+                .mapToInt(AdvertisedRouter::priority);
+        return shadow.priority() > RouterPriorityArithmetic.PATTERNS
                 || IntStream.concat(offered, unshared(scheme)).anyMatch(priority -> priority < shadow.priority());
     }
 
     /** The priorities of this node's routers that are not shared. */
-    private IntStream unshared(EdgeScheme scheme) {
+    private IntStream unshared(EntryPointScheme scheme) {
         return Stream.concat(host.homeOf(self).stream(), host.wide().stream())
                 .filter(router -> router.schemes().contains(scheme))
                 .mapToInt(HomeRouter::priority);
@@ -101,7 +101,7 @@ record LocalOnlyDenyRules(NodeName self, HostOffers host) {
      * catch-all, it is enough that no other rule ranks between the two. A removed route counts only if all routes of
      * the host are removed, since its requests would fall to a remaining one.
      */
-    private boolean isCovered(HomeRouter shadow, EdgeScheme scheme) {
+    private boolean isCovered(HomeRouter shadow, EntryPointScheme scheme) {
         boolean allGone = host.allRoutes().allMatch(route -> route.gone().isPresent());
         return host.allRoutes()
                         .filter(route -> route.rule().equals(shadow.rule()))
@@ -120,11 +120,11 @@ record LocalOnlyDenyRules(NodeName self, HostOffers host) {
      * Returns true if a router with a different rule ranks between this node's router {@code own} and the other node's
      * router {@code shadow}. It could then take requests that are meant for {@code shadow}.
      */
-    private boolean isOutranked(HomeRouter own, HomeRouter shadow, EdgeScheme scheme) {
+    private boolean isOutranked(HomeRouter own, HomeRouter shadow, EntryPointScheme scheme) {
         IntStream offered = host.allRoutes()
                 .filter(route -> !route.rule().equals(own.rule()))
                 .flatMap(route -> route.variant(scheme).stream())
-                .mapToInt(OfferedSchemeRouter::priority);
+                .mapToInt(AdvertisedRouter::priority);
         IntStream unshared = Stream.concat(host.homeOf(self).stream(), host.wide().stream())
                 .filter(router ->
                         router.schemes().contains(scheme) && !router.rule().equals(own.rule()))
@@ -133,7 +133,7 @@ record LocalOnlyDenyRules(NodeName self, HostOffers host) {
                 .anyMatch(priority -> priority >= own.priority() && priority < shadow.priority());
     }
 
-    private NodeForwardingConfig.Closed closed(HomeRouter router, EdgeScheme scheme) {
+    private NodeForwardingConfig.Closed closed(HomeRouter router, EntryPointScheme scheme) {
         int priority = RouterPriorities.of(self, scheme, host).standingIn(router.priority());
         return new NodeForwardingConfig.Closed(router.host(), router.rule(), scheme, priority);
     }

@@ -8,11 +8,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.ownership.RejectedClaim;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.FaultTracker;
-import org.bolabaden.outrider.support.observe.RuleRedactor;
+import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 
 /** Makes the events for changes of the routes that all nodes share. Pure. */
 public final class RouteEvents {
@@ -29,7 +29,7 @@ public final class RouteEvents {
                 events.add(Event.info("route_found")
                         .service(name)
                         .reason(nodes(route.nodes()) + " serves "
-                                + RuleRedactor.of(route.route().rule()) + ", so all nodes now accept its requests"));
+                                + TraefikRuleRedactor.of(route.route().rule()) + ", so all nodes now accept its requests"));
             }
             List<NodeName> contesting = route.contesting();
             List<NodeName> contestingBefore = was.map(SharedRoute::contesting).orElse(List.of());
@@ -44,22 +44,22 @@ public final class RouteEvents {
     }
 
     /** Returns {@code route_moved} for each host that has newly passed from a dead node to a living one. */
-    public static List<Event> moved(List<RejectedClaim> before, List<RejectedClaim> after) {
+    public static List<Event> moved(List<RejectedHostNameClaim> before, List<RejectedHostNameClaim> after) {
         Map<String, String> replaced = replaced(after);
         return FaultTracker.Changes.between(replaced(before).keySet(), replaced.keySet()).begun().stream()
                 .map(host -> Event.warn("route_moved").service(host).reason(replaced.getOrDefault(host, "")))
                 .toList();
     }
 
-    private static Map<String, String> replaced(List<RejectedClaim> refused) {
+    private static Map<String, String> replaced(List<RejectedHostNameClaim> refused) {
         return refused.stream()
-                .filter(refusal -> refusal.kind() == RejectedClaim.Kind.REPLACED)
+                .filter(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.REPLACED)
                 .collect(Collectors.toMap(
-                        refusal -> refusal.claim().host().text(), RejectedClaim::reason, (first, _) -> first));
+                        refusal -> refusal.claim().host().text(), RejectedHostNameClaim::reason, (first, _) -> first));
     }
 
     private static String contest(SharedRoute route) {
-        Map.Entry<NodeName, OfferedRoute> other =
+        Map.Entry<NodeName, AdvertisedRoute> other =
                 route.apart().entrySet().iterator().next();
         boolean copies = other.getValue().application().equals(route.route().application());
         return other.getKey() + " runs a different application under this"
@@ -72,7 +72,7 @@ public final class RouteEvents {
                 + nodes(route.nodes()) + "]}}";
     }
 
-    private static String describe(OfferedRoute route) {
+    private static String describe(AdvertisedRoute route) {
         return route.application() + route.protection().description();
     }
 

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferValidator;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedSchemeRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRouteValidator;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRouter;
 import org.bolabaden.outrider.fleet.discovery.services.CompetingRouter.Kind;
 
 /**
@@ -30,16 +30,16 @@ import org.bolabaden.outrider.fleet.discovery.services.CompetingRouter.Kind;
  */
 record RouterPriorities(
         NodeName self,
-        EdgeScheme scheme,
-        List<OfferedRoute> labels,
+        EntryPointScheme scheme,
+        List<AdvertisedRoute> labels,
         List<CompetingRouter> rivals,
         boolean aboveRedirect) {
 
     /**
      * Collects the routers of all nodes that compete for one host name, so that priorities can be chosen among them.
      */
-    static RouterPriorities of(NodeName self, EdgeScheme scheme, HostOffers host) {
-        List<OfferedRoute> labels = host.routesOf(self).stream()
+    static RouterPriorities of(NodeName self, EntryPointScheme scheme, HostNameRouters host) {
+        List<AdvertisedRoute> labels = host.routesOf(self).stream()
                 .filter(route -> route.variant(scheme).isPresent())
                 .toList();
         return new RouterPriorities(
@@ -49,7 +49,7 @@ record RouterPriorities(
                 CompetingRouter.of(self, scheme, host),
                 host.allRoutes()
                         .flatMap(route -> route.variant(scheme).stream())
-                        .anyMatch(OfferedSchemeRouter::beforeRedirect));
+                        .anyMatch(AdvertisedRouter::beforeRedirect));
     }
 
     /**
@@ -65,10 +65,10 @@ record RouterPriorities(
                 .mapToInt(CompetingRouter::priority)
                 .toArray();
         if (shared.isClaimedBy(self) || atHome.length > 0 || isKeptAtHome(rule, claimed)) {
-            return PriorityScale.below(IntStream.of(atHome).reduce(claimed, Math::min));
+            return RouterPriorityArithmetic.below(IntStream.of(atHome).reduce(claimed, Math::min));
         }
         if (tiesWithCatchAll(claimed) && canRise(shared, claimed)) {
-            return PriorityScale.above(claimed);
+            return RouterPriorityArithmetic.above(claimed);
         }
         // A name below a pattern may have the next lower number.
         return shared.route().host().isPattern() ? claimed : standingIn(claimed);
@@ -80,7 +80,7 @@ record RouterPriorities(
      */
     int standingIn(int priority) {
         boolean taken = aboveRedirect
-                || priority - 1 <= PriorityScale.PATTERNS
+                || priority - 1 <= RouterPriorityArithmetic.PATTERNS
                 || rivals.stream().anyMatch(other -> other.priority() < priority && other.priority() >= priority - 2);
         return taken ? priority : priority - 1;
     }
@@ -95,7 +95,7 @@ record RouterPriorities(
     OptionalInt above(SharedRoute shared) {
         return served(shared).stream()
                 .filter(label -> canRise(shared, label))
-                .mapToInt(PriorityScale::above)
+                .mapToInt(RouterPriorityArithmetic::above)
                 .findFirst();
     }
 
@@ -125,12 +125,12 @@ record RouterPriorities(
      * Returns the router, ranked above the local container's, that refuses requests from nodes which did not handle the
      * visitor's address as the route requires; empty if the route does not depend on that address.
      */
-    Optional<EntryPointForwarding.Guard> guard(SharedRoute shared) {
+    Optional<RouteForwardingPlan.Guard> guard(SharedRoute shared) {
         return own(shared)
                 .flatMap(label -> label.variant(scheme))
                 .filter(variant -> variant.needs().terms().matter())
                 .map(variant -> {
-                    int priority = PriorityScale.above(variant.highest());
+                    int priority = RouterPriorityArithmetic.above(variant.highest());
                     List<String> except = rivals.stream()
                             .filter(other -> other.kind() != Kind.WIDE)
                             .filter(other -> other.priority() > variant.priority() && other.priority() <= priority)
@@ -141,7 +141,7 @@ record RouterPriorities(
                                     .noneMatch(router -> router.rule().equals(rule)))
                             .distinct()
                             .toList();
-                    return new EntryPointForwarding.Guard(
+                    return new RouteForwardingPlan.Guard(
                             priority, variant.needs().terms(), except);
                 });
     }
@@ -154,7 +154,7 @@ record RouterPriorities(
     private IntStream claims(SharedRoute shared) {
         return Stream.concat(shared.owners().values().stream(), shared.apart().values().stream())
                 .flatMap(route -> route.variant(scheme).stream())
-                .mapToInt(OfferedSchemeRouter::priority);
+                .mapToInt(AdvertisedRouter::priority);
     }
 
     /**
@@ -171,18 +171,18 @@ record RouterPriorities(
      * route, although the route names the host and should win.
      */
     private boolean tiesWithCatchAll(int priority) {
-        return priority == PriorityScale.CATCH_ALL || rivals(Kind.WIDE).anyMatch(wide -> wide.priority() == priority);
+        return priority == RouterPriorityArithmetic.CATCH_ALL || rivals(Kind.WIDE).anyMatch(wide -> wide.priority() == priority);
     }
 
     private boolean canRise(SharedRoute shared, int from) {
         return nextAbove(shared, from)
                 .allMatch(other ->
-                        OfferValidator.isRule(other.rule(), shared.route().host()));
+                        AdvertisedRouteValidator.isRule(other.rule(), shared.route().host()));
     }
 
     /** Returns the routers whose priority is one step above the given one, except those of the route's own twins. */
     private Stream<CompetingRouter> nextAbove(SharedRoute shared, int priority) {
-        int next = PriorityScale.above(priority);
+        int next = RouterPriorityArithmetic.above(priority);
         boolean twinThere = claims(shared).anyMatch(claim -> claim == next);
         return rivals.stream()
                 .filter(other -> other.takesRequests() && other.priority() == next)
@@ -199,14 +199,14 @@ record RouterPriorities(
                 .filter(label -> !shared.apart().containsKey(self)
                         && (shared.owners().containsKey(self) || label.isOfTheSame(shared.route())))
                 .flatMap(label -> label.variant(scheme))
-                .map(OfferedSchemeRouter::priority);
+                .map(AdvertisedRouter::priority);
     }
 
     /**
      * Returns this node's own version of the shared route, from its containers' labels. After a router is renamed both
      * versions are known for a while, and the existing one is preferred to the removed one.
      */
-    private Optional<OfferedRoute> own(SharedRoute shared) {
+    private Optional<AdvertisedRoute> own(SharedRoute shared) {
         return labels.stream()
                 .filter(label -> label.isUnderSameRule(shared.route())
                         && (shared.isClaimedBy(self) || label.isOfTheSame(shared.route())))

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 
 /**
  * A route as all nodes serve it, merged from the equal offers of its owners.
@@ -22,19 +22,19 @@ import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
  */
 public record SharedRoute(
         ServiceName name,
-        Map<NodeName, OfferedRoute> owners,
-        Map<NodeName, OfferedRoute> apart,
+        Map<NodeName, AdvertisedRoute> owners,
+        Map<NodeName, AdvertisedRoute> apart,
         List<NodeName> listed,
         ReplicaMode copies) {
     /** Returns the first owner's offer. All owners agree in everything that matters. */
-    public OfferedRoute route() {
+    public AdvertisedRoute route() {
         return owners.values().iterator().next();
     }
 
     /** Returns when the first of the owners got the route. */
     Instant since() {
         return owners.values().stream()
-                .map(OfferedRoute::since)
+                .map(AdvertisedRoute::since)
                 .min(Instant::compareTo)
                 .orElse(Instant.EPOCH);
     }
@@ -68,14 +68,14 @@ public record SharedRoute(
         if (!displaces(node)) {
             return this;
         }
-        Map<NodeName, OfferedRoute> all = new LinkedHashMap<>(owners);
-        Map<NodeName, OfferedRoute> others = new TreeMap<>(apart);
+        Map<NodeName, AdvertisedRoute> all = new LinkedHashMap<>(owners);
+        Map<NodeName, AdvertisedRoute> others = new TreeMap<>(apart);
         all.put(node, others.remove(node));
         return new SharedRoute(name, all, others, listed, copies);
     }
 
     public boolean isGone() {
-        for (OfferedRoute route : owners.values()) {
+        for (AdvertisedRoute route : owners.values()) {
             if (route.gone().isEmpty()) {
                 return false;
             }

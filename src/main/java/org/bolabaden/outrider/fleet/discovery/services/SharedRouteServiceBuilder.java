@@ -9,22 +9,22 @@ import java.util.OptionalInt;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.DiscoveredHostSettings;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.EdgeBackend;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.NodeTraefikBackend;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.own.LocalRouteContainer;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -36,9 +36,9 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param containers this node's containers, by the keys of their routes
  */
 record SharedRouteServiceBuilder(
-        NodeSettings settings, DiscoveryRules rules, HopSelector hops, Map<String, OwnContainer> containers) {
+        NodeSettings settings, DiscoveryRules rules, ForwardingMethodSelector hops, Map<String, LocalRouteContainer> containers) {
 
-    Service of(SharedRoute shared, List<EntryPointForwarding> variants) {
+    Service of(SharedRoute shared, List<RouteForwardingPlan> variants) {
         DiscoveredHostSettings wanted = rules.of(shared.route().host().text());
         Map<BackendId, Backend> backends = new LinkedHashMap<>();
         shared.owners().forEach((node, own) -> {
@@ -55,7 +55,7 @@ record SharedRouteServiceBuilder(
         });
         return new Service(
                 shared.name(),
-                Section.HTTP,
+                ServicesYamlSection.HTTP,
                 List.of(),
                 OptionalInt.empty(),
                 wanted.balance(),
@@ -70,12 +70,12 @@ record SharedRouteServiceBuilder(
                 Optional.of(route(shared, variants, wanted)));
     }
 
-    private Backend backend(ServiceName name, NodeName node, OfferedRoute own, DiscoveredHostSettings wanted) {
-        NodeOffers nodeOffers = Objects.requireNonNull(hops.offers().get(node));
+    private Backend backend(ServiceName name, NodeName node, AdvertisedRoute own, DiscoveredHostSettings wanted) {
+        NodeRouteAdvertisement nodeOffers = Objects.requireNonNull(hops.offers().get(node));
         String asked = askedName(own, wanted);
         boolean here = node.equals(hops.self());
-        Backend through = EdgeBackend.of(
-                new EdgeBackend.Asked(
+        Backend through = NodeTraefikBackend.of(
+                new NodeTraefikBackend.Asked(
                         name,
                         asked,
                         own.path()
@@ -96,13 +96,13 @@ record SharedRouteServiceBuilder(
                 rules.schedule());
         return Optional.ofNullable(containers.get(own.key()))
                 .filter(container -> here && container.login() && !DiscoveredBackend.isWatched(through))
-                .flatMap(OwnContainer::address)
-                .map(port -> EdgeBackend.asking(through, port))
+                .flatMap(LocalRouteContainer::address)
+                .map(port -> NodeTraefikBackend.asking(through, port))
                 .orElse(through);
     }
 
     /** The check in services.yaml may give a pattern a name that its application knows. */
-    private static String askedName(OfferedRoute route, DiscoveredHostSettings wanted) {
+    private static String askedName(AdvertisedRoute route, DiscoveredHostSettings wanted) {
         return wanted.check()
                 .flatMap(check -> check.request().host())
                 .filter(name -> route.host().covers(name)
@@ -111,13 +111,13 @@ record SharedRouteServiceBuilder(
                 .orElseGet(route::askedName);
     }
 
-    private static boolean takes(OfferedRoute route, String path) {
+    private static boolean takes(AdvertisedRoute route, String path) {
         return Rule.asWritten(route.rule()).answer(route.askedName(), path.replaceFirst("[?].*", "")) != Rule.Answer.NO;
     }
 
     private DiscoveredRoute route(
-            SharedRoute shared, List<EntryPointForwarding> variants, DiscoveredHostSettings wanted) {
-        OfferedRoute first = shared.route();
+            SharedRoute shared, List<RouteForwardingPlan> variants, DiscoveredHostSettings wanted) {
+        AdvertisedRoute first = shared.route();
         return new DiscoveredRoute(
                 first.router(),
                 first.rule(),
@@ -128,7 +128,7 @@ record SharedRouteServiceBuilder(
                 first.http2(),
                 first.sticky(),
                 variants,
-                hops.own().map(NodeOffers::entryPoints).orElse(EntryPoints.UNKNOWN),
+                hops.own().map(NodeRouteAdvertisement::entryPoints).orElse(EntryPoints.UNKNOWN),
                 shared.since(),
                 shared.contesting(),
                 shared.copies(),

@@ -13,25 +13,25 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.ownership.Claim;
-import org.bolabaden.outrider.fleet.ownership.NameOwners;
-import org.bolabaden.outrider.fleet.ownership.Ownership;
-import org.bolabaden.outrider.fleet.ownership.RejectedClaim;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
+import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
+import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
- * The routes that all nodes serve: one named route for each group of twins that {@link NameOwners} lets serve. Pure,
+ * The routes that all nodes serve: one named route for each group of twins that {@link HostNameOwnershipRules} lets serve. Pure,
  * and equal on all nodes that have the same offers.
  *
  * @param routes sorted by the names of their services
  * @param refused the claims that get no visitors from other nodes
  */
-public record SharedRoutes(List<SharedRoute> routes, List<RejectedClaim> refused) {
+public record SharedRoutes(List<SharedRoute> routes, List<RejectedHostNameClaim> refused) {
 
     private static final int LONGEST_NAME = 253;
 
@@ -42,15 +42,15 @@ public record SharedRoutes(List<SharedRoute> routes, List<RejectedClaim> refused
      * @param owners the result of the contest between both kinds of label
      * @param files the registry of services.yaml, with the services of Outrider's own labels
      */
-    public static SharedRoutes of(Map<Claim, OfferedRoute> offered, Ownership owners, Registry files) {
-        Ownership ownership = owners.ofTraefik();
-        Map<ClaimedHost, List<RejectedClaim>> refused = ownership.refused().stream()
+    public static SharedRoutes of(Map<Claim, AdvertisedRoute> offered, HostNameOwnership owners, Registry files) {
+        HostNameOwnership ownership = owners.ofTraefik();
+        Map<HostNameOrWildcard, List<RejectedHostNameClaim>> refused = ownership.refused().stream()
                 .collect(Collectors.groupingBy(refusal -> refusal.claim().host()));
-        Map<ClaimedHost, ReplicaMode> copies = copies(ownership);
+        Map<HostNameOrWildcard, ReplicaMode> copies = copies(ownership);
         Set<ServiceName> taken = new HashSet<>(files.services().keySet());
         List<SharedRoute> routes = new ArrayList<>();
         for (List<Claim> twins : oldestFirst(ownership)) {
-            ClaimedHost host = twins.getFirst().host();
+            HostNameOrWildcard host = twins.getFirst().host();
             ServiceName name = name(offer(oldest(twins), offered), taken);
             taken.add(name);
             ReplicaMode said = Objects.requireNonNull(copies.get(host));
@@ -59,7 +59,7 @@ public record SharedRoutes(List<SharedRoute> routes, List<RejectedClaim> refused
                     byNode(twins, offered, said.takesTurns() ? new LinkedHashMap<>() : new TreeMap<>()),
                     byNode(apart(twins, refused.getOrDefault(host, List.of())), offered, new TreeMap<>()),
                     refused.getOrDefault(host, List.of()).stream()
-                                    .anyMatch(refusal -> refusal.kind() == RejectedClaim.Kind.SECOND_COPY
+                                    .anyMatch(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.SECOND_COPY
                                             && refusal.claim().hasRuleOf(twins.getFirst()))
                             ? twins.stream().map(Claim::node).toList()
                             : files.discovery().of(host.text()).nodes(),
@@ -70,8 +70,8 @@ public record SharedRoutes(List<SharedRoute> routes, List<RejectedClaim> refused
     }
 
     /** Returns each host's setting for copies. The strictest setting of any owner holds for all routes of the host. */
-    private static Map<ClaimedHost, ReplicaMode> copies(Ownership ownership) {
-        Map<ClaimedHost, ReplicaMode> copies = new HashMap<>();
+    private static Map<HostNameOrWildcard, ReplicaMode> copies(HostNameOwnership ownership) {
+        Map<HostNameOrWildcard, ReplicaMode> copies = new HashMap<>();
         ownership.served().stream()
                 .flatMap(List::stream)
                 .forEach(claim -> copies.merge(claim.host(), claim.copies(), ReplicaMode::stricter));
@@ -79,7 +79,7 @@ public record SharedRoutes(List<SharedRoute> routes, List<RejectedClaim> refused
     }
 
     /** Orders the routes by age. The older route gets the shorter name, so that a new route renames no service. */
-    private static List<List<Claim>> oldestFirst(Ownership ownership) {
+    private static List<List<Claim>> oldestFirst(HostNameOwnership ownership) {
         return ownership.served().stream()
                 .sorted(Comparator.comparing(SharedRoutes::oldest, Claim.OLDEST_FIRST))
                 .toList();
@@ -93,28 +93,28 @@ public record SharedRoutes(List<SharedRoute> routes, List<RejectedClaim> refused
      * Returns the claims of containers that have the same rule as these twins, but were refused the host name.
      * Containers on dead nodes that have been replaced are left out.
      */
-    private static List<Claim> apart(List<Claim> twins, List<RejectedClaim> refused) {
+    private static List<Claim> apart(List<Claim> twins, List<RejectedHostNameClaim> refused) {
         return refused.stream()
-                .filter(refusal -> refusal.kind() != RejectedClaim.Kind.REPLACED)
+                .filter(refusal -> refusal.kind() != RejectedHostNameClaim.Kind.REPLACED)
                 .filter(refusal -> refusal.holder().map(twins::contains).orElse(true))
-                .map(RejectedClaim::claim)
+                .map(RejectedHostNameClaim::claim)
                 .filter(twins.getFirst()::hasRuleOf)
                 .toList();
     }
 
-    private static Map<NodeName, OfferedRoute> byNode(
-            List<Claim> claims, Map<Claim, OfferedRoute> offered, Map<NodeName, OfferedRoute> into) {
+    private static Map<NodeName, AdvertisedRoute> byNode(
+            List<Claim> claims, Map<Claim, AdvertisedRoute> offered, Map<NodeName, AdvertisedRoute> into) {
         claims.forEach(claim -> into.putIfAbsent(claim.node(), offer(claim, offered)));
         return into;
     }
 
     /** Returns the route behind a claim. If the claim was split by scheme, it returns that part of the route. */
-    private static OfferedRoute offer(Claim claim, Map<Claim, OfferedRoute> offered) {
-        OfferedRoute whole = offered.get(claim);
+    private static AdvertisedRoute offer(Claim claim, Map<Claim, AdvertisedRoute> offered) {
+        AdvertisedRoute whole = offered.get(claim);
         if (whole != null) {
             return whole;
         }
-        EdgeScheme scheme = claim.requests().priorities().keySet().iterator().next();
+        EntryPointScheme scheme = claim.requests().priorities().keySet().iterator().next();
         return offered.entrySet().stream()
                 .filter(one -> one.getKey().host().equals(claim.host())
                         && one.getKey().at(scheme).equals(claim))
@@ -124,7 +124,7 @@ public record SharedRoutes(List<SharedRoute> routes, List<RejectedClaim> refused
     }
 
     /** Names a route's service: by the host alone if the route takes all of it, and else by host and router. */
-    private static ServiceName name(OfferedRoute route, Set<ServiceName> taken) {
+    private static ServiceName name(AdvertisedRoute route, Set<ServiceName> taken) {
         String router = route.router().replaceFirst("@[^@]*$", "").replaceAll("[^A-Za-z0-9.-]", "-");
         if (route.whole() && !taken.contains(shortened(route.host().sample()))) {
             return shortened(route.host().sample());

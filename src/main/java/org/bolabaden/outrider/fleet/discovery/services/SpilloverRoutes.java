@@ -6,15 +6,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.LoopbackProxyHop;
-import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.own.LocalRouteContainer;
 
 /**
  * Finds the routes whose copy on this node may share its visitors while it is busy. Pure.
@@ -24,14 +24,14 @@ import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
  *
  * @param containers this node's containers, by the keys of their routes
  */
-record SpilloverRoutes(NodeSettings settings, HopSelector hops, Map<String, OwnContainer> containers) {
+record SpilloverRoutes(NodeSettings settings, ForwardingMethodSelector hops, Map<String, LocalRouteContainer> containers) {
 
     /** Returns the value of {@link NodeForwardingConfig#waysBack}. */
     Map<ServiceName, List<NodeForwardingConfig.Target>> of(
             List<SharedRoute> routes, Map<ServiceName, Service> services) {
         Map<ServiceName, List<NodeForwardingConfig.Target>> ways = new HashMap<>();
         for (SharedRoute shared : routes) {
-            OfferedRoute own = shared.owners().get(hops.self());
+            AdvertisedRoute own = shared.owners().get(hops.self());
             if (own != null && shared.owners().size() > 1 && mayShare(shared, own)) {
                 List<NodeForwardingConfig.Target> back =
                         Objects.requireNonNull(services.get(shared.name())).route().stream()
@@ -47,8 +47,8 @@ record SpilloverRoutes(NodeSettings settings, HopSelector hops, Map<String, OwnC
     }
 
     /** A visitor must meet the same guards at each copy, and must not get a rate limit's allowance once at each. */
-    private boolean mayShare(SharedRoute shared, OfferedRoute own) {
-        OwnContainer container = containers.get(own.key());
+    private boolean mayShare(SharedRoute shared, AdvertisedRoute own) {
+        LocalRouteContainer container = containers.get(own.key());
         return container != null
                 && !container.remembers()
                 && !shared.copies().takesTurns()
@@ -62,11 +62,11 @@ record SpilloverRoutes(NodeSettings settings, HopSelector hops, Map<String, OwnC
         return !template.kind().equals(template.input());
     }
 
-    private Optional<NodeForwardingConfig.Target> wayBack(OfferedRoute own, EntryPointForwarding variant) {
+    private Optional<NodeForwardingConfig.Target> wayBack(AdvertisedRoute own, RouteForwardingPlan variant) {
         return own.variant(variant.scheme())
                 .filter(_ -> variant.above().isPresent() && !variant.edges().isEmpty())
-                .filter(offered -> variant.hopKind() != EntryPointForwarding.HopKind.HEADERS
-                        || (offered.needs().level() == HeaderHopRequirements.Level.NOTHING
+                .filter(offered -> variant.hopKind() != RouteForwardingPlan.HopKind.HEADERS
+                        || (offered.needs().level() == HeaderForwardingRequirements.Level.NOTHING
                                 && !offered.needs().excused()))
                 .flatMap(_ -> new LoopbackProxyHop(hops).besideOwners(variant));
     }

@@ -5,14 +5,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
  * The hosts whose connections belong to a TCP router at this node's entry point for visitors. Traefik prefers any HTTPS router that names a
@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  */
 public record TcpRouterHosts(Set<String> hosts) {
 
-    static TcpRouterHosts of(NodeName self, Map<NodeName, NodeOffers> offers, Map<ClaimedHost, HostOffers> http) {
+    static TcpRouterHosts of(NodeName self, Map<NodeName, NodeRouteAdvertisement> offers, Map<HostNameOrWildcard, HostNameRouters> http) {
         Set<String> hosts = new HashSet<>();
         offers.forEach((node, nodeOffers) -> nodeOffers.passed().claims().stream()
                 .filter(claim -> claim.name().port() == SniName.VISITORS)
@@ -28,7 +28,7 @@ public record TcpRouterHosts(Set<String> hosts) {
                         ? claim.kind() == SniClaim.Kind.TCP
                         : claim.standing() != SniClaim.Standing.OWN
                                 && Optional.ofNullable(http.get(
-                                                new ClaimedHost(claim.name().host())))
+                                                new HostNameOrWildcard(claim.name().host())))
                                         .filter(host -> outranks(host, claim, self))
                                         .isEmpty())
                 .forEach(claim -> hosts.add(claim.name().host())));
@@ -39,36 +39,36 @@ public record TcpRouterHosts(Set<String> hosts) {
      * Returns true if a node has an HTTPS router for the host that Traefik prefers to a TCP router. The host's TLS
      * connections are then not passed through to the node that claims them.
      */
-    private static boolean outranks(HostOffers host, SniClaim claim, NodeName self) {
+    private static boolean outranks(HostNameRouters host, SniClaim claim, NodeName self) {
         boolean ofAnyNode = claim.kind() == SniClaim.Kind.TCP;
         return (ofAnyNode ? host.allHome() : host.homeOf(self).stream()).anyMatch(TcpRouterHosts::servesHttps)
                 || (ofAnyNode ? host.allRoutes() : host.routesOf(self).stream()).anyMatch(TcpRouterHosts::servesHttps);
     }
 
-    public static boolean servesHttps(NodeOffers.HomeRouter router) {
-        return router.schemes().contains(EdgeScheme.HTTPS);
+    public static boolean servesHttps(NodeRouteAdvertisement.HomeRouter router) {
+        return router.schemes().contains(EntryPointScheme.HTTPS);
     }
 
-    public static boolean servesHttps(OfferedRoute route) {
-        return route.gone().isEmpty() && route.variant(EdgeScheme.HTTPS).isPresent();
+    public static boolean servesHttps(AdvertisedRoute route) {
+        return route.gone().isEmpty() && route.variant(EntryPointScheme.HTTPS).isPresent();
     }
 
-    boolean take(ClaimedHost host, EdgeScheme scheme) {
-        return scheme == EdgeScheme.HTTPS && hosts.contains(host.text());
+    boolean take(HostNameOrWildcard host, EntryPointScheme scheme) {
+        return scheme == EntryPointScheme.HTTPS && hosts.contains(host.text());
     }
 
     /**
      * Returns the routes of other nodes that this node does not serve over HTTPS because a TCP router has their host.
      */
-    Stream<UnservedRoute> unserved(NodeName self, SharedRoute shared) {
-        OfferedRoute route = shared.route();
+    Stream<UnforwardablePeerRoute> unserved(NodeName self, SharedRoute shared) {
+        AdvertisedRoute route = shared.route();
         return shared.owners().keySet().stream()
                 .filter(node -> !node.equals(self)
                         && servesHttps(route)
                         && hosts.contains(route.host().text()))
                 .limit(1)
-                .map(node -> new UnservedRoute(
-                        new NodeForwardingConfig.Closed(route.host(), route.rule(), EdgeScheme.HTTPS, 0),
+                .map(node -> new UnforwardablePeerRoute(
+                        new NodeForwardingConfig.Closed(route.host(), route.rule(), EntryPointScheme.HTTPS, 0),
                         node,
                         "a TCP router of this node has the same host name, and takes precedence"));
     }

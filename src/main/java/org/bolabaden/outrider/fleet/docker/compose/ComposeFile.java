@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.support.observe.TextFileDecoder;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
@@ -56,7 +56,7 @@ record ComposeFile(Path path, JsonNode tree, Map<String, String> places, List<St
             if (root.isEmpty()) {
                 mistakes.throwIfAny();
             }
-            tree = FileAdapter.yaml(TextFileDecoder.of(file.bytes()).text()).node();
+            tree = FileConfigParser.yaml(TextFileDecoder.of(file.bytes()).text()).node();
         } catch (YamlEngineException duplicateKey) {
             mistakes.throwIfAny();
             throw foreign(file);

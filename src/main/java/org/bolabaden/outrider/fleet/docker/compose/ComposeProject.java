@@ -33,7 +33,7 @@ public record ComposeProject(List<Container> containers, List<String> unread) {
      * @throws ConfigurationException if one of the files is no Compose file
      */
     public static List<ComposeProject> read(
-            List<SourceFile> files, Map<String, String> environment, ComposeProgram compose)
+            List<SourceFile> files, Map<String, String> environment, ComposeConfigRunner compose)
             throws ConfigurationException {
         Map<Path, List<ComposeFile>> byDirectory = new LinkedHashMap<>();
         for (SourceFile file : files) {
@@ -67,7 +67,7 @@ public record ComposeProject(List<Container> containers, List<String> unread) {
     }
 
     private static ComposeProject read(
-            Path directory, List<ComposeFile> files, Map<String, String> environment, ComposeProgram compose) {
+            Path directory, List<ComposeFile> files, Map<String, String> environment, ComposeConfigRunner compose) {
         List<Path> paths = files.stream().map(ComposeFile::path).toList();
         Optional<JsonNode> resolved =
                 paths.stream().allMatch(Files::isRegularFile) ? compose.config(paths, environment) : Optional.empty();

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.Container.Port;
-import org.bolabaden.outrider.fleet.docker.TraefikStaticSources;
+import org.bolabaden.outrider.fleet.docker.TraefikStaticConfigSources;
 
 /**
  * Collects the keys of one service from the files of a Compose project. A later file adds to an earlier one, or
@@ -108,7 +108,7 @@ final class ComposeService {
                 ? written.valueStream()
                         .map(word -> flag(word.asText(), word.asText()))
                         .toList()
-                : TraefikStaticSources.words(flag(written.asText(), written.asText()));
+                : TraefikStaticConfigSources.words(flag(written.asText(), written.asText()));
     }
 
     /**
@@ -161,7 +161,7 @@ final class ComposeService {
                         .map(other -> other.ports)
                         .orElse(List.of())
                 : ports;
-        Optional<TraefikStaticSources> traefik = TraefikStaticSources.of(
+        Optional<TraefikStaticConfigSources> traefik = TraefikStaticConfigSources.of(
                 image, Stream.concat(entrypoint.stream(), command.stream()).toList(), environment, mounts);
         traefik.flatMap(launch -> unsetInFlags).ifPresent(this::unset);
         return new Container(name, place, image, labels, published, network.equals("host"), unclear, traefik);

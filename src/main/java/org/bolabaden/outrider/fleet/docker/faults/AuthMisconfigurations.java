@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.docker.DeclaredRouter;
-import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
+import org.bolabaden.outrider.fleet.docker.LabelDeclaredRouter;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
-import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
@@ -63,10 +63,10 @@ final class AuthMisconfigurations {
         this.traefik = traefik;
         this.now = now;
         this.containers = running.stream()
-                .filter(container -> DeclaredRouter.of(container).findAny().isPresent()
+                .filter(container -> LabelDeclaredRouter.of(container).findAny().isPresent()
                         || container.hasLabelBelow("traefik.http.middlewares."))
                 .map(container -> new Labelled(
-                        container, LabelAdapter.read(container.labels()).http()))
+                        container, LabelConfigParser.read(container.labels()).http()))
                 .toList();
     }
 
@@ -82,12 +82,12 @@ final class AuthMisconfigurations {
     }
 
     private Stream<Middleware> logins(List<String> names) {
-        return ChainResolver.flatten(Protocol.HTTP, traefik.http().middlewares(), names).stream()
+        return RequestChainResolver.flatten(Protocol.HTTP, traefik.http().middlewares(), names).stream()
                 .filter(middleware -> LOGINS.contains(middleware.type()));
     }
 
     private boolean isOpen(Router router) {
-        return ChainResolver.flatten(Protocol.HTTP, traefik.http().middlewares(), router.middlewares()).stream()
+        return RequestChainResolver.flatten(Protocol.HTTP, traefik.http().middlewares(), router.middlewares()).stream()
                 .noneMatch(middleware -> middleware.guards() || middleware.redirects());
     }
 
@@ -176,7 +176,7 @@ final class AuthMisconfigurations {
                                         + guarded.container().place() + " both define the service " + service
                                         + ", so Traefik spreads the requests over both",
                                 "In the labels of " + guarded.container().place() + ", rename the service " + service
-                                        + " to " + DeclaredRouter.routerName(guarded.container()) + "-own.")));
+                                        + " to " + LabelDeclaredRouter.routerName(guarded.container()) + "-own.")));
     }
 
     private boolean hasLogin(Labelled one) {
@@ -208,7 +208,7 @@ final class AuthMisconfigurations {
     }
 
     private static String plain(String name) {
-        return name.replaceFirst("@" + LabelAdapter.PROVIDER + "$", "");
+        return name.replaceFirst("@" + LabelConfigParser.PROVIDER + "$", "");
     }
 
     private Cause note(String subject, String title, String why, String next) {

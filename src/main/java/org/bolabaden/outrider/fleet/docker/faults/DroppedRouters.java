@@ -9,13 +9,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.docker.DeclaredRouter;
-import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.fleet.docker.LabelDeclaredRouter;
+import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 
@@ -25,19 +25,19 @@ import org.bolabaden.outrider.support.cause.RequestPathStepFault;
  */
 public final class DroppedRouters {
     private final NodeName self;
-    private final List<DeclaredRouter> asked;
+    private final List<LabelDeclaredRouter> asked;
     private final TraefikConfig traefik;
 
     public DroppedRouters(NodeName self, List<Container> running, TraefikConfig traefik) {
         this.self = self;
-        this.asked = running.stream().flatMap(DeclaredRouter::of).toList();
+        this.asked = running.stream().flatMap(LabelDeclaredRouter::of).toList();
         this.traefik = traefik;
     }
 
     /** Returns one fault for each host of each such router. */
-    public List<HostNameFault> all() {
-        Map<Boolean, List<DeclaredRouter>> byPresence = byPresence();
-        List<DeclaredRouter> dropped = byPresence.getOrDefault(false, List.of());
+    public List<SiteRequestPathFault> all() {
+        Map<Boolean, List<LabelDeclaredRouter>> byPresence = byPresence();
+        List<LabelDeclaredRouter> dropped = byPresence.getOrDefault(false, List.of());
         if (dropped.isEmpty()) {
             return List.of();
         }
@@ -54,7 +54,7 @@ public final class DroppedRouters {
                 .toList();
     }
 
-    private Map<Boolean, List<DeclaredRouter>> byPresence() {
+    private Map<Boolean, List<LabelDeclaredRouter>> byPresence() {
         Map<String, List<Router>> byName =
                 routers().collect(Collectors.groupingBy(router -> key(router.protocol(), router.shortName())));
         return asked.stream()
@@ -74,16 +74,16 @@ public final class DroppedRouters {
     }
 
     /** If another router serves the host, a label of Traefik 1 or one without a fault was probably left there on purpose. */
-    private Stream<HostNameFault> faults(DeclaredRouter one, boolean needsEnable, Set<String> served) {
-        List<DeclaredRouter> namesakes = asked.stream()
+    private Stream<SiteRequestPathFault> faults(LabelDeclaredRouter one, boolean needsEnable, Set<String> served) {
+        List<LabelDeclaredRouter> namesakes = asked.stream()
                 .filter(other -> other.prefix().equals(one.prefix()))
                 .toList();
-        Optional<DropReason> reason = DropReason.of(one, namesakes, needsEnable);
+        Optional<DroppedRouterReason> reason = DroppedRouterReason.of(one, namesakes, needsEnable);
         boolean certain = reason.isPresent() && !one.isOfTraefik1();
-        DropReason told = reason.orElseGet(() -> withoutReason(one));
+        DroppedRouterReason told = reason.orElseGet(() -> withoutReason(one));
         return one.hosts().stream()
                 .filter(host -> certain || !served.contains(host))
-                .map(host -> new HostNameFault(
+                .map(host -> new SiteRequestPathFault(
                         host,
                         new RequestPathStepFault(
                                 RequestPathStep.OWNER_ROUTER,
@@ -94,14 +94,14 @@ public final class DroppedRouters {
                                 !served.contains(host))));
     }
 
-    private DropReason withoutReason(DeclaredRouter one) {
-        if (routers().noneMatch(router -> router.provider().equals(LabelAdapter.PROVIDER))) {
-            return new DropReason(
+    private DroppedRouterReason withoutReason(LabelDeclaredRouter one) {
+        if (routers().noneMatch(router -> router.provider().equals(LabelConfigParser.PROVIDER))) {
+            return new DroppedRouterReason(
                     "no_provider",
                     "it is not reading any container labels",
                     "Read Traefik's log. Its Docker provider must be on, reach Docker's socket, and be new enough for Docker's API.");
         }
-        return new DropReason(
+        return new DroppedRouterReason(
                 "dropped",
                 "a label has an invalid value, or Traefik cannot use the networks of "
                         + one.container().place() + ", or its constraints exclude the container",

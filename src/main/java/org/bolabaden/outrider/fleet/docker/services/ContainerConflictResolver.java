@@ -15,46 +15,46 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.Claim;
-import org.bolabaden.outrider.fleet.ownership.ImplicitPool;
-import org.bolabaden.outrider.fleet.ownership.NameOwners;
-import org.bolabaden.outrider.fleet.ownership.Ownership;
-import org.bolabaden.outrider.fleet.ownership.RejectedClaim;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.fleet.ownership.ImplicitReplicaPool;
+import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
+import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
+import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
  * Settles conflicts over service names and ports between pools, which are the copies of one container across the nodes.
  * A service of services.yaml wins. A port then goes to its holder, and a name to the pool that has had it, or else to the older
  * one. The loser of a name gets a longer one, such as {@code PROJECT-NAME}; the loser of a port is not served.
- * {@link NameOwners} decides who gets a host name. Pure.
+ * {@link HostNameOwnershipRules} decides who gets a host name. Pure.
  */
 public final class ContainerConflictResolver {
     private final Registry registry;
     private final Set<String> hosts;
     private final ElectionOutcome holdings;
-    private final List<RejectedClaim> lost = new ArrayList<>();
+    private final List<RejectedHostNameClaim> lost = new ArrayList<>();
     private final Map<Integer, String> ports = new HashMap<>();
-    private final SortedMap<String, ContainerPool> named = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final SortedMap<String, ContainerReplicaSet> named = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final List<NotReached> refused = new ArrayList<>();
     private final Map<String, String> withoutPort = new HashMap<>();
 
     private final List<TcpLabelConflict> takenByServices = new ArrayList<>();
 
-    private ContainerConflictResolver(Registry registry, Ownership hostOwners, ElectionOutcome holdings) {
+    private ContainerConflictResolver(Registry registry, HostNameOwnership hostOwners, ElectionOutcome holdings) {
         this.holdings = holdings;
         this.registry = registry;
         this.hosts = Stream.concat(
                         hostOwners.served().stream().flatMap(List::stream),
-                        hostOwners.refused().stream().map(RejectedClaim::claim))
+                        hostOwners.refused().stream().map(RejectedHostNameClaim::claim))
                 .filter(claim -> claim.source() == Claim.Source.TRAEFIK)
                 .map(Claim::host)
-                .map(ClaimedHost::text)
+                .map(HostNameOrWildcard::text)
                 .collect(Collectors.toSet());
         registry.services()
                 .values()
@@ -69,30 +69,30 @@ public final class ContainerConflictResolver {
      */
     public static ContainerConflictResolver of(
             Registry registry,
-            Map<NodeName, List<PublishedService>> offers,
-            Ownership hostOwners,
+            Map<NodeName, List<PublishedPortService>> offers,
+            HostNameOwnership hostOwners,
             ElectionOutcome holdings) {
         ContainerConflictResolver contest = new ContainerConflictResolver(registry, hostOwners, holdings);
-        PublishedHosts owned = PublishedHosts.of(offers, hostOwners);
+        HttpLabelHostOwners owned = HttpLabelHostOwners.of(offers, hostOwners);
         contest.lost.addAll(owned.contested());
         contest.refused.addAll(owned.refused());
-        List<ContainerPool> pools = contest.admitted(owned.offers());
+        List<ContainerReplicaSet> pools = contest.admitted(owned.offers());
         // Name the HTTP services first: their name is their host name, while a TCP service can be renamed in a
         // conflict.
         pools.stream()
                 .filter(pool -> pools.stream().noneMatch(pool::hasMovedTo))
                 .sorted(Comparator.comparing(
-                                (ContainerPool pool) -> pool.offer().section() == Section.TCP)
+                                (ContainerReplicaSet pool) -> pool.offer().section() == ServicesYamlSection.TCP)
                         .thenComparing(pool -> contest.formerName(pool.offer()).isEmpty()))
                 .forEach(contest::enter);
         return contest;
     }
 
     /** Refuses the containers that the holders keep out, and returns the pools of the others. */
-    private List<ContainerPool> admitted(Map<NodeName, List<PublishedService>> offers) {
-        List<ContainerPool> pools = new ArrayList<>(ContainerPool.of(those(offers, Optional::isEmpty)));
-        Map<NodeName, List<PublishedService>> out = those(offers, Optional::isPresent);
-        for (ContainerPool pool : ContainerPool.of(out)) {
+    private List<ContainerReplicaSet> admitted(Map<NodeName, List<PublishedPortService>> offers) {
+        List<ContainerReplicaSet> pools = new ArrayList<>(ContainerReplicaSet.of(those(offers, Optional::isEmpty)));
+        Map<NodeName, List<PublishedPortService>> out = those(offers, Optional::isPresent);
+        for (ContainerReplicaSet pool : ContainerReplicaSet.of(out)) {
             ElectionOutcome.Refused why =
                     pool.members().getFirst().refusal(holdings).orElseThrow();
             if (!why.secondCopy()) {
@@ -108,29 +108,29 @@ public final class ContainerConflictResolver {
         return pools;
     }
 
-    private Map<NodeName, List<PublishedService>> those(
-            Map<NodeName, List<PublishedService>> offers, Predicate<Optional<ElectionOutcome.Refused>> wanted) {
-        Map<NodeName, List<PublishedService>> some = new TreeMap<>(offers);
+    private Map<NodeName, List<PublishedPortService>> those(
+            Map<NodeName, List<PublishedPortService>> offers, Predicate<Optional<ElectionOutcome.Refused>> wanted) {
+        Map<NodeName, List<PublishedPortService>> some = new TreeMap<>(offers);
         some.replaceAll((node, all) -> all.stream()
-                .filter(offer -> wanted.test(new ContainerPool.Member(node, offer).refusal(holdings)))
+                .filter(offer -> wanted.test(new ContainerReplicaSet.Member(node, offer).refusal(holdings)))
                 .toList());
         return some;
     }
 
-    boolean admits(ContainerPool.Member member) {
+    boolean admits(ContainerReplicaSet.Member member) {
         return member.refusal(holdings).isEmpty();
     }
 
     /** Returns the claims that lost a host name in a conflict between Traefik's labels and {@code outrider.http}. */
-    public List<RejectedClaim> contested() {
+    public List<RejectedHostNameClaim> contested() {
         return List.copyOf(lost);
     }
 
     /** Returns the groups of containers that become services, by service name: HTTP before TCP, each sorted by name. */
-    Map<ServiceName, ContainerPool> served() {
-        Map<ServiceName, ContainerPool> served = new LinkedHashMap<>();
+    Map<ServiceName, ContainerReplicaSet> served() {
+        Map<ServiceName, ContainerReplicaSet> served = new LinkedHashMap<>();
         named.entrySet().stream()
-                .sorted(Comparator.comparing(one -> one.getValue().offer().section() == Section.TCP))
+                .sorted(Comparator.comparing(one -> one.getValue().offer().section() == ServicesYamlSection.TCP))
                 .forEach(one -> served.put(new ServiceName(one.getKey()), one.getValue()));
         return served;
     }
@@ -140,7 +140,7 @@ public final class ContainerConflictResolver {
         return List.copyOf(refused);
     }
 
-    /** Returns why containers with {@code outrider.tcp} become no service, by their node and {@code PublishedService.key}. */
+    /** Returns why containers with {@code outrider.tcp} become no service, by their node and {@code PublishedPortService.key}. */
     public Map<String, String> withoutPort() {
         return Map.copyOf(withoutPort);
     }
@@ -162,14 +162,14 @@ public final class ContainerConflictResolver {
     }
 
     /** Returns the services whose copies on several nodes share the clients, although no label asks for that. */
-    public List<ImplicitPool> unaskedPools() {
+    public List<ImplicitReplicaPool> unaskedPools() {
         return named.entrySet().stream()
                 .filter(one -> one.getValue().runs() && !one.getValue().copies().isSaid())
-                .map(one -> new ImplicitPool(
+                .map(one -> new ImplicitReplicaPool(
                         new ServiceName(one.getKey()),
                         one.getKey(),
                         one.getValue().nodes(),
-                        ImplicitPool.Labels.OF_OUTRIDER))
+                        ImplicitReplicaPool.Labels.OF_OUTRIDER))
                 .filter(pool -> pool.nodes().size() > 1)
                 .toList();
     }
@@ -179,9 +179,9 @@ public final class ContainerConflictResolver {
         return Set.copyOf(named.keySet());
     }
 
-    private void enter(ContainerPool pool) {
-        PublishedService offer = pool.offer();
-        if (offer.section() == Section.HTTP) {
+    private void enter(ContainerReplicaSet pool) {
+        PublishedPortService offer = pool.offer();
+        if (offer.section() == ServicesYamlSection.HTTP) {
             if (!isWritten(offer.name())) {
                 named.put(offer.name(), pool);
             }
@@ -204,20 +204,20 @@ public final class ContainerConflictResolver {
         }
     }
 
-    private static Stream<String> possibleNames(PublishedService offer) {
+    private static Stream<String> possibleNames(PublishedPortService offer) {
         return Stream.of(
                 offer.name(), offer.project().orElse("") + "-" + offer.name(), offer.name() + "-" + offer.port());
     }
 
-    private Optional<String> formerName(PublishedService offer) {
+    private Optional<String> formerName(PublishedPortService offer) {
         return holdings.at(offer.place())
                 .map(ElectionOutcome.Holding::service)
                 .filter(name -> possibleNames(offer).anyMatch(name::equals));
     }
 
-    private Optional<String> freeName(PublishedService offer) {
+    private Optional<String> freeName(PublishedPortService offer) {
         return Stream.concat(formerName(offer).stream(), possibleNames(offer))
-                .filter(name -> PublishedService.isName(name)
+                .filter(name -> PublishedPortService.isName(name)
                         && !named.containsKey(name)
                         && !isWritten(name)
                         && !hosts.contains(name.toLowerCase(Locale.ROOT)))
@@ -228,12 +228,12 @@ public final class ContainerConflictResolver {
         return registry.services().values().stream().anyMatch(service -> service.isCalled(name));
     }
 
-    private void list(ContainerPool pool, String reason) {
+    private void list(ContainerReplicaSet pool, String reason) {
         pool.members().forEach(member -> withoutPort.put(member.key(), reason));
         refused.add(new NotReached(pool.description(), "port " + pool.offer().port(), reason));
     }
 
-    private void refuse(ContainerPool pool, String reason) {
+    private void refuse(ContainerReplicaSet pool, String reason) {
         list(pool, reason);
         if (pool.runs()) {
             takenByServices.add(new TcpLabelConflict.ByService(

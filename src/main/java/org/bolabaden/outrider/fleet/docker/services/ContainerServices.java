@@ -6,21 +6,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.ActiveCopy;
+import org.bolabaden.outrider.config.registry.ActiveReplicaChoice;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
-import org.bolabaden.outrider.config.registry.checks.StatusRanges;
+import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -29,7 +29,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  *
  * @param self this node, as the registry calls it
  * @param ports the ports that are free on this node; HAProxy listens at no other
- * @param stopping the containers that were told to stop and still run, by their node and {@code PublishedService.key}
+ * @param stopping the containers that were told to stop and still run, by their node and {@code PublishedPortService.key}
  */
 public record ContainerServices(
         Registry registry, NodeName self, Map<NodeName, Node> nodes, Set<Integer> ports, Set<String> stopping) {
@@ -53,8 +53,8 @@ public record ContainerServices(
                 : registry.with(all, Integer.toHexString(mark.toString().hashCode()));
     }
 
-    private Service service(ServiceName name, ContainerPool pool, ContainerConflictResolver contest) {
-        PublishedService first = pool.offer();
+    private Service service(ServiceName name, ContainerReplicaSet pool, ContainerConflictResolver contest) {
+        PublishedPortService first = pool.offer();
         List<Backend> backends = pool.inOrderOfTurns().stream()
                 .filter(member -> contest.admits(member) && isThere(member, pool))
                 .map(member -> backend(name, member))
@@ -69,7 +69,7 @@ public record ContainerServices(
                 isPublic(pool, contest));
         if (backends.isEmpty()) {
             service = service.with(
-                    pool.copies(), Optional.of(ActiveCopy.none("none of its containers is running")), backends);
+                    pool.copies(), Optional.of(ActiveReplicaChoice.none("none of its containers is running")), backends);
         }
         return bound
                 ? service
@@ -79,15 +79,15 @@ public record ContainerServices(
     }
 
     /** A client may reach any copy that is not refused, so the port is public only if all of those say so. */
-    private static boolean isPublic(ContainerPool pool, ContainerConflictResolver contest) {
-        List<ContainerPool.Member> admitted =
+    private static boolean isPublic(ContainerReplicaSet pool, ContainerConflictResolver contest) {
+        List<ContainerReplicaSet.Member> admitted =
                 pool.members().stream().filter(contest::admits).toList();
         return !admitted.isEmpty()
                 && admitted.stream().allMatch(member -> member.offer().publicPort());
     }
 
     /** A container that is gone has no backend, since any other program may listen at its address by now. */
-    private boolean isThere(ContainerPool.Member member, ContainerPool pool) {
+    private boolean isThere(ContainerReplicaSet.Member member, ContainerReplicaSet pool) {
         return pool.runs()
                 || (stopping.contains(member.key())
                         && pool.members().stream()
@@ -96,7 +96,7 @@ public record ContainerServices(
                                 .anyMatch(member::equals));
     }
 
-    private Backend backend(ServiceName service, ContainerPool.Member member) {
+    private Backend backend(ServiceName service, ContainerReplicaSet.Member member) {
         String host = member.node().value();
         int port = member.offer().published();
         String address = Optional.ofNullable(nodes.get(member.node()))
@@ -114,14 +114,14 @@ public record ContainerServices(
     }
 
     /** Returns the check of a container at its published port. */
-    public static Check check(Section section, Check.Schedule schedule) {
+    public static Check check(ServicesYamlSection section, Check.Schedule schedule) {
         return switch (section) {
             case TCP -> new Check.Tcp(schedule);
             case HTTP ->
                 new Check.Http(
                         new Check.Common(schedule),
                         new Check.Http.Request("GET", "/", Optional.empty(), Map.of()),
-                        Check.Http.Expectation.of(StatusRanges.ANY_ANSWER, Optional.empty()),
+                        Check.Http.Expectation.of(HttpStatusRanges.ANY_ANSWER, Optional.empty()),
                         Optional.empty(),
                         HttpVersion.HTTP_1_1);
         };

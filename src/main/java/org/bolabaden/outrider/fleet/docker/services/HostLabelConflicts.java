@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.ownership.RejectedClaim;
+import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.Event;
@@ -20,10 +20,10 @@ public record HostLabelConflicts(Map<String, String> reasons) {
     /** The state in which no host name is contested. */
     public static final HostLabelConflicts NONE = new HostLabelConflicts(Map.of());
 
-    public static HostLabelConflicts of(List<RejectedClaim> lost) {
+    public static HostLabelConflicts of(List<RejectedHostNameClaim> lost) {
         return new HostLabelConflicts(lost.stream()
                 .collect(Collectors.toMap(
-                        refusal -> refusal.claim().host().text(), RejectedClaim::reason, (first, _) -> first)));
+                        refusal -> refusal.claim().host().text(), RejectedHostNameClaim::reason, (first, _) -> first)));
     }
 
     public Stream<Event> since(HostLabelConflicts before) {

@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 
 /**
  * The containers that the other nodes report, divided into those that this release understands and those that it does
  * not. Pure.
  */
-public record PeerContainers(Map<NodeName, List<PublishedService>> said) {
-    public Map<NodeName, List<PublishedService>> understood() {
-        Map<NodeName, List<PublishedService>> understood = new TreeMap<>(said);
+public record PeerContainers(Map<NodeName, List<PublishedPortService>> said) {
+    public Map<NodeName, List<PublishedPortService>> understood() {
+        Map<NodeName, List<PublishedPortService>> understood = new TreeMap<>(said);
         understood.replaceAll((node, services) -> services.stream()
                 .filter(service -> service.unknownKeys().isEmpty())
                 .toList());

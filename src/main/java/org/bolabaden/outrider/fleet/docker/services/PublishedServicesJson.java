@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.support.files.UnknownJsonKeys;
 
 /**
@@ -25,7 +25,7 @@ public final class PublishedServicesJson {
     private PublishedServicesJson() {}
 
     /** Writes the services into a JSON array. Equal services give equal text. */
-    public static void write(List<PublishedService> services, ArrayNode into) {
+    public static void write(List<PublishedPortService> services, ArrayNode into) {
         services.forEach(service -> {
             var one = into.addObject()
                     .put("section", service.section().key())
@@ -47,8 +47,8 @@ public final class PublishedServicesJson {
     }
 
     /** Reads the valid services of a JSON array. */
-    public static List<PublishedService> read(JsonNode list) {
-        List<PublishedService> services = new ArrayList<>();
+    public static List<PublishedPortService> read(JsonNode list) {
+        List<PublishedPortService> services = new ArrayList<>();
         for (JsonNode one : list) {
             if (services.size() < MAX) {
                 service(one).ifPresent(services::add);
@@ -57,10 +57,10 @@ public final class PublishedServicesJson {
         return services;
     }
 
-    private static Optional<PublishedService> service(JsonNode one) {
+    private static Optional<PublishedPortService> service(JsonNode one) {
         try {
-            return Optional.of(new PublishedService(
-                            one.path("section").asText().equals(Section.HTTP.key()) ? Section.HTTP : Section.TCP,
+            return Optional.of(new PublishedPortService(
+                            one.path("section").asText().equals(ServicesYamlSection.HTTP.key()) ? ServicesYamlSection.HTTP : ServicesYamlSection.TCP,
                             one.path("name").asText(),
                             one.path("port").asInt(),
                             one.path("published").asInt(),
@@ -72,7 +72,7 @@ public final class PublishedServicesJson {
                             ReplicaMode.reported(one.path("copies").asText()),
                             one.path("public").booleanValue(),
                             UnknownJsonKeys.beyond(one, KEYS)))
-                    .filter(PublishedService::canBe);
+                    .filter(PublishedPortService::canBe);
         } catch (DateTimeException nonsense) {
             return Optional.empty();
         }

@@ -13,12 +13,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.docker.NodeContainers;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.JsonTrees;
-import org.bolabaden.outrider.support.json.SkippableRecord;
+import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -28,7 +28,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param services the published services of each node
  * @param ports the ports that HAProxy binds for them on this node
  */
-public record SavedContainersFile(Map<NodeName, List<PublishedService>> services, Set<Integer> ports) {
+public record SavedContainersFile(Map<NodeName, List<PublishedPortService>> services, Set<Integer> ports) {
     /** The state in which no container is known. */
     public static final SavedContainersFile NONE = new SavedContainersFile(Map.of(), Set.of());
 
@@ -42,7 +42,7 @@ public record SavedContainersFile(Map<NodeName, List<PublishedService>> services
     @RegisterForReflection
     private record Stored(List<OfNode> nodes, List<Integer> ports) implements JsonRecord {
         SavedContainersFile toKnown() {
-            Map<NodeName, List<PublishedService>> services = new TreeMap<>();
+            Map<NodeName, List<PublishedPortService>> services = new TreeMap<>();
             nodes.stream()
                     .filter(one -> HostName.isValid(one.node()))
                     .forEach(one -> services.put(new NodeName(one.node()), PublishedServicesJson.read(one.services())));
@@ -51,8 +51,8 @@ public record SavedContainersFile(Map<NodeName, List<PublishedService>> services
     }
 
     @RegisterForReflection
-    private record OfNode(String node, JsonNode services) implements SkippableRecord {
-        static OfNode of(NodeName node, List<PublishedService> published) {
+    private record OfNode(String node, JsonNode services) implements SkipIfInvalidRecord {
+        static OfNode of(NodeName node, List<PublishedPortService> published) {
             ArrayNode services = JsonTrees.array();
             PublishedServicesJson.write(published, services);
             return new OfNode(node.value(), services);
@@ -67,22 +67,22 @@ public record SavedContainersFile(Map<NodeName, List<PublishedService>> services
      * @param free further ports at which no program listens
      */
     public static SavedContainersFile binding(
-            Map<NodeName, List<PublishedService>> services, Set<Integer> bound, Set<Integer> free) {
+            Map<NodeName, List<PublishedPortService>> services, Set<Integer> bound, Set<Integer> free) {
         return new SavedContainersFile(
                 services,
                 services.values().stream()
                         .flatMap(List::stream)
-                        .map(PublishedService::port)
+                        .map(PublishedPortService::port)
                         .filter(port -> bound.contains(port) || free.contains(port))
                         .collect(Collectors.toSet()));
     }
 
     /** Returns the containers whose port another program has on this node. */
-    public Stream<NodeContainers.NotReached> atTakenPorts() {
+    public Stream<LocalPublishedServices.NotReached> atTakenPorts() {
         return services.values().stream()
                 .flatMap(List::stream)
                 .filter(service -> service.port() > 0 && !ports.contains(service.port()))
-                .map(service -> new NodeContainers.NotReached(service.name(), "port " + service.port(), PORT_TAKEN));
+                .map(service -> new LocalPublishedServices.NotReached(service.name(), "port " + service.port(), PORT_TAKEN));
     }
 
     public static SavedContainersFile read(Path stateDirectory) throws IOException {

@@ -57,12 +57,12 @@ public final class EncryptedKeyExchange {
      * Derives the key that authenticates one request for a certificate, and from which the answer's encryption key is
      * made.
      */
-    public static PeerKey keyOf(PeerKey token, String fingerprint, String askersKey) {
+    public static PeerHmacKey keyOf(PeerHmacKey token, String fingerprint, String askersKey) {
         return token.derived("GET " + PATH, fingerprint, askersKey);
     }
 
     /** Encrypts a text for the requesting node. Returns this side's public key, a dot, and the ciphertext in base64. */
-    public String close(String text, PeerKey request, PeerRequest question, String askersKey)
+    public String close(String text, PeerHmacKey request, PeerRequestNonces question, String askersKey)
             throws GeneralSecurityException {
         byte[] sealed = cipher(Cipher.ENCRYPT_MODE, request, question, askersKey, publicKey())
                 .doFinal(text.getBytes(StandardCharsets.UTF_8));
@@ -74,7 +74,7 @@ public final class EncryptedKeyExchange {
      *
      * @throws GeneralSecurityException unless a node with the token encrypted it for this very request
      */
-    public String open(String answer, PeerKey request, PeerRequest question) throws GeneralSecurityException {
+    public String open(String answer, PeerHmacKey request, PeerRequestNonces question) throws GeneralSecurityException {
         String[] parts = answer.split("\\.", -1);
         if (parts.length != 2) {
             throw new GeneralSecurityException("not a sealed text");
@@ -83,7 +83,7 @@ public final class EncryptedKeyExchange {
         return new String(cipher.doFinal(decoded(parts[1])), StandardCharsets.UTF_8);
     }
 
-    private Cipher cipher(int mode, PeerKey request, PeerRequest question, String othersKey, String holdersKey)
+    private Cipher cipher(int mode, PeerHmacKey request, PeerRequestNonces question, String othersKey, String holdersKey)
             throws GeneralSecurityException {
         KeyAgreement agreement = KeyAgreement.getInstance(CURVE);
         agreement.init(own.getPrivate());

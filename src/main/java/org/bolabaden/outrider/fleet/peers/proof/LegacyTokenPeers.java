@@ -26,7 +26,7 @@ public final class LegacyTokenPeers {
     private final Map<InetAddress, Call> calls = new LinkedHashMap<>(16, 0.75f, true);
 
     /** The last request from an address: its token's key, its time, and the time since the request before. */
-    private record Call(PeerKey key, long at, long interval) {}
+    private record Call(PeerHmacKey key, long at, long interval) {}
 
     /**
      * Creates an empty record of callers.
@@ -44,7 +44,7 @@ public final class LegacyTokenPeers {
      * @param interval this node's polling interval, which is assumed for the peer until its next request shows a longer
      *     one
      */
-    public synchronized void called(InetAddress from, PeerKey key, Duration interval) {
+    public synchronized void called(InetAddress from, PeerHmacKey key, Duration interval) {
         long now = nanos.getAsLong();
         long since = Optional.ofNullable(calls.get(machine(from)))
                 .map(last -> now - last.at())
@@ -64,7 +64,7 @@ public final class LegacyTokenPeers {
      * @param since only calls after this time count, by {@link #now}: when the last connection to the peer ended, or it
      *     last answered without the plain token. If empty, all calls count
      */
-    public synchronized boolean know(Collection<InetAddress> addresses, PeerKey key, Optional<Long> since) {
+    public synchronized boolean know(Collection<InetAddress> addresses, PeerHmacKey key, Optional<Long> since) {
         long now = nanos.getAsLong();
         return addresses.stream()
                 .map(address -> Optional.ofNullable(calls.get(machine(address))))

@@ -54,7 +54,7 @@ public final class Nonces {
      * Returns true if the request has a valid nonce and was not answered before. Call this only for requests whose
      * proof is right.
      */
-    public synchronized boolean take(PeerRequest question) {
+    public synchronized boolean take(PeerRequestNonces question) {
         turn();
         Round asked = question.nonce().equals(previous.nonce()) ? previous : current;
         return question.nonce().equals(asked.nonce()) && asked.answered().add(question.random());

@@ -6,8 +6,8 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
-import org.bolabaden.outrider.support.files.FileVersion;
-import org.bolabaden.outrider.support.observe.SecretsInUse;
+import org.bolabaden.outrider.support.files.FileChangeStamp;
+import org.bolabaden.outrider.support.observe.KnownSecretsRedactor;
 import org.bolabaden.outrider.support.secret.SecretFile;
 import org.bolabaden.outrider.support.secret.SecretWarnings;
 import org.jspecify.annotations.Nullable;
@@ -23,14 +23,14 @@ public final class PeerToken {
     private final SecureRandom random = new SecureRandom();
     private final LegacyTokenPeers callers = new LegacyTokenPeers(System::nanoTime);
     private @Nullable Loaded last;
-    private Optional<FileVersion> lastVersion = Optional.empty();
+    private Optional<FileChangeStamp> lastVersion = Optional.empty();
 
     /**
      * The token from the file, and the key that is derived from it.
      *
      * @param text the plain token
      */
-    public record Loaded(String text, PeerKey key) {
+    public record Loaded(String text, PeerHmacKey key) {
         @Override
         public String toString() {
             return "a token";
@@ -44,11 +44,11 @@ public final class PeerToken {
      */
     public Loaded read(Path file) throws IOException {
         Instant now = Instant.now();
-        FileVersion version = FileVersion.of(file);
+        FileChangeStamp version = FileChangeStamp.of(file);
         synchronized (this) {
             if (last != null && lastVersion.equals(Optional.of(version))) {
                 // The list of secrets is bounded, and may have dropped this one.
-                SecretsInUse.ALL.add(last.text());
+                KnownSecretsRedactor.ALL.add(last.text());
                 return last;
             }
         }
@@ -56,7 +56,7 @@ public final class PeerToken {
         synchronized (this) {
             Loaded known = last;
             if (known == null || !known.text().equals(text)) {
-                known = new Loaded(text, PeerKey.of(text));
+                known = new Loaded(text, PeerHmacKey.of(text));
                 last = known;
             }
             lastVersion = version.isSettled(now) ? Optional.of(version) : Optional.empty();
@@ -82,7 +82,7 @@ public final class PeerToken {
      *
      * @throws IOException when there is no token, or one that can be guessed
      */
-    public PeerKey keyForCertificates(Optional<Path> file) throws IOException {
+    public PeerHmacKey keyForCertificates(Optional<Path> file) throws IOException {
         Loaded known = read(file.orElseThrow(() -> new IOException("this node has no peers.token_file")));
         if (known.text().length() < SecretWarnings.SHORTEST) {
             throw new IOException(

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.ClaimAge;
-import org.bolabaden.outrider.fleet.holder.ClaimRank;
+import org.bolabaden.outrider.fleet.discovery.offers.HostNameClaimAge;
+import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
 
 /**
- * The part of a node's report by which a release without {@link ClaimRank}s keeps the order of rivals when a node loses its state.
+ * The part of a node's report by which a release without {@link HostClaimPrecedence}s keeps the order of rivals when a node loses its state.
  *
  * @param begun when the node began without state; it says so for ten minutes
  * @param remembered the ages that it remembers for its peers
  */
-public record ClaimAgeReport(Optional<Instant> begun, List<ClaimAge> remembered) {
+public record ClaimAgeReport(Optional<Instant> begun, List<HostNameClaimAge> remembered) {
 
     /** The report of a node that has nothing to say about ages, or of a release before ages. */
     public static final ClaimAgeReport NONE = new ClaimAgeReport(Optional.empty(), List.of());
@@ -23,19 +23,19 @@ public record ClaimAgeReport(Optional<Instant> begun, List<ClaimAge> remembered)
         remembered = List.copyOf(remembered);
     }
 
-    public static ClaimAgeReport of(Optional<Instant> begun, List<ClaimRank> ranks, NodeName self) {
+    public static ClaimAgeReport of(Optional<Instant> begun, List<HostClaimPrecedence> ranks, NodeName self) {
         return new ClaimAgeReport(
                 begun,
                 ranks.stream()
                         .filter(rank -> !rank.ended() && !rank.claim().node().equals(self))
                         .map(rank ->
-                                new ClaimAge(rank.claim().node(), rank.claim().id(), rank.since()))
+                                new HostNameClaimAge(rank.claim().node(), rank.claim().id(), rank.since()))
                         .toList());
     }
 
-    public Stream<ClaimRank> ranksOf(NodeName node) {
+    public Stream<HostClaimPrecedence> ranksOf(NodeName node) {
         return remembered.stream()
                 .filter(age -> age.node().equals(node))
-                .map(age -> ClaimRank.first(new ClaimRank.Of(node, age.claim()), age.since()));
+                .map(age -> HostClaimPrecedence.first(new HostClaimPrecedence.Of(node, age.claim()), age.since()));
     }
 }

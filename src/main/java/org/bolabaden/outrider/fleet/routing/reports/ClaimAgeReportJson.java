@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.ClaimAge;
+import org.bolabaden.outrider.fleet.discovery.offers.HostNameClaimAge;
 import org.bolabaden.outrider.support.names.HostName;
 
 /** Writes and reads a {@link ClaimAgeReport} as JSON. An invalid entry is left out, and the others hold. */
@@ -41,14 +41,14 @@ public final class ClaimAgeReportJson {
                         .toList());
     }
 
-    private static Stream<ClaimAge> age(JsonNode from) {
+    private static Stream<HostNameClaimAge> age(JsonNode from) {
         String node = from.path("node").asText();
         if (!HostName.isValid(node)) {
             return Stream.empty();
         }
         return time(from.path("since")).stream()
                 .map(since ->
-                        new ClaimAge(new NodeName(node), from.path("claim").asText(), since));
+                        new HostNameClaimAge(new NodeName(node), from.path("claim").asText(), since));
     }
 
     private static Optional<Instant> time(JsonNode from) {

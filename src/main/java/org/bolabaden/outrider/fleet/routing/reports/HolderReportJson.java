@@ -13,20 +13,20 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
-import org.bolabaden.outrider.fleet.holder.ClaimHolderRecord;
-import org.bolabaden.outrider.fleet.holder.ClaimRank;
-import org.bolabaden.outrider.fleet.holder.CopyEligibility;
-import org.bolabaden.outrider.fleet.holder.CopyId;
-import org.bolabaden.outrider.fleet.holder.HolderReport;
+import org.bolabaden.outrider.fleet.holder.RouteHolderRecord;
+import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
+import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
+import org.bolabaden.outrider.fleet.holder.ApplicationCopyId;
+import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
 import org.bolabaden.outrider.fleet.holder.LocalCopyInfo;
-import org.bolabaden.outrider.fleet.ownership.PortOrName;
+import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.support.json.JsonRecord;
-import org.bolabaden.outrider.support.json.SkippableRecord;
+import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
-/** A {@link HolderReport} as JSON. An invalid entry is left out, and the others hold. Equal reports give equal text. */
+/** A {@link RouteHolderElectionReport} as JSON. An invalid entry is left out, and the others hold. Equal reports give equal text. */
 @RegisterForReflection(ignoreNested = false)
 public record HolderReportJson(
         List<HeldPlace> places,
@@ -42,24 +42,24 @@ public record HolderReportJson(
     private static final long HIGHEST_COUNT = 1L << 52;
 
     record PlaceJson(String kind, String host, String detail) {
-        static PlaceJson of(PortOrName place) {
+        static PlaceJson of(PortOrHostName place) {
             return new PlaceJson(place.kind().word(), place.host(), place.detail());
         }
 
-        Stream<PortOrName> read() {
-            return LowerCaseEnum.of(PortOrName.Kind.values(), kind).stream()
-                    .map(known -> new PortOrName(known, line(host), line(detail)));
+        Stream<PortOrHostName> read() {
+            return LowerCaseEnum.of(PortOrHostName.Kind.values(), kind).stream()
+                    .map(known -> new PortOrHostName(known, line(host), line(detail)));
         }
     }
 
     record CopyIdJson(String node, String name, Optional<String> project) {
-        static CopyIdJson of(CopyId id) {
+        static CopyIdJson of(ApplicationCopyId id) {
             return new CopyIdJson(
                     id.node().value(), id.application().name(), id.application().project());
         }
 
-        CopyId read() {
-            return new CopyId(new NodeName(node), new ApplicationId(line(name), project.map(HolderReportJson::line)));
+        ApplicationCopyId read() {
+            return new ApplicationCopyId(new NodeName(node), new ApplicationId(line(name), project.map(HolderReportJson::line)));
         }
     }
 
@@ -75,8 +75,8 @@ public record HolderReportJson(
             String container,
             String turn,
             long turns)
-            implements SkippableRecord {
-        static HeldPlace of(ClaimHolderRecord one) {
+            implements SkipIfInvalidRecord {
+        static HeldPlace of(RouteHolderRecord one) {
             return new HeldPlace(
                     PlaceJson.of(one.place()),
                     one.term(),
@@ -91,7 +91,7 @@ public record HolderReportJson(
                     one.turn().count());
         }
 
-        Stream<ClaimHolderRecord> read() {
+        Stream<RouteHolderRecord> read() {
             boolean valid = Stream.concat(
                                     Stream.of(holder.node(), turn),
                                     waiting.stream().map(CopyIdJson::node))
@@ -100,37 +100,37 @@ public record HolderReportJson(
             return !valid
                     ? Stream.empty()
                     : place.read()
-                            .map(known -> new ClaimHolderRecord(
+                            .map(known -> new RouteHolderRecord(
                                     known,
                                     term,
                                     revision,
                                     holder.read(),
                                     ReplicaMode.reported(copies),
-                                    LowerCaseEnum.of(ClaimHolderRecord.Standing.values(), standing)
-                                            .orElse(ClaimHolderRecord.Standing.HOLDS),
+                                    LowerCaseEnum.of(RouteHolderRecord.Standing.values(), standing)
+                                            .orElse(RouteHolderRecord.Standing.HOLDS),
                                     waiting.stream().map(CopyIdJson::read).collect(Collectors.toSet()),
-                                    new ClaimHolderRecord.Names(line(service), line(container)),
-                                    new ClaimHolderRecord.InTurn(new NodeName(turn), turns)));
+                                    new RouteHolderRecord.Names(line(service), line(container)),
+                                    new RouteHolderRecord.InTurn(new NodeName(turn), turns)));
         }
     }
 
-    record RankJson(String node, String claim, long term, Instant since, boolean ended) implements SkippableRecord {
-        static RankJson of(ClaimRank rank) {
+    record RankJson(String node, String claim, long term, Instant since, boolean ended) implements SkipIfInvalidRecord {
+        static RankJson of(HostClaimPrecedence rank) {
             return new RankJson(
                     rank.claim().node().value(), rank.claim().id(), rank.term(), rank.since(), rank.ended());
         }
 
-        Stream<ClaimRank> read() {
+        Stream<HostClaimPrecedence> read() {
             return HostName.isValid(node)
                             && term >= 0
                             && term < HIGHEST_COUNT
                             && Math.abs(since.getEpochSecond()) < HIGHEST_COUNT
-                    ? Stream.of(new ClaimRank(new ClaimRank.Of(new NodeName(node), claim), term, since, ended))
+                    ? Stream.of(new HostClaimPrecedence(new HostClaimPrecedence.Of(new NodeName(node), claim), term, since, ended))
                     : Stream.empty();
         }
     }
 
-    record NoteJson(String kind, PlaceJson place, CopyIdJson copy) implements SkippableRecord {
+    record NoteJson(String kind, PlaceJson place, CopyIdJson copy) implements SkipIfInvalidRecord {
 
         static NoteJson of(LocalCopyInfo note) {
             return new NoteJson(note.kind().word(), PlaceJson.of(note.place()), CopyIdJson.of(note.id()));
@@ -143,13 +143,13 @@ public record HolderReportJson(
         }
     }
 
-    record CheckedCopy(PlaceJson place, String node, String state) implements SkippableRecord {}
+    record CheckedCopy(PlaceJson place, String node, String state) implements SkipIfInvalidRecord {}
 
     private static String line(String text) {
         return PrintableText.line(text, LONGEST_TEXT);
     }
 
-    public static HolderReportJson of(HolderReport report) {
+    public static HolderReportJson of(RouteHolderElectionReport report) {
         Map<String, String> addresses = new TreeMap<>();
         report.addresses().forEach((node, address) -> addresses.put(node.value(), address));
         return new HolderReportJson(
@@ -157,8 +157,8 @@ public record HolderReportJson(
                 report.ranks().stream().map(RankJson::of).toList(),
                 addresses,
                 report.states().entrySet().stream()
-                        .sorted(Map.Entry.comparingByKey(Comparator.comparing(CopyEligibility.Of::place)
-                                .thenComparing(CopyEligibility.Of::node)))
+                        .sorted(Map.Entry.comparingByKey(Comparator.comparing(ActiveCopyEligibility.Of::place)
+                                .thenComparing(ActiveCopyEligibility.Of::node)))
                         .map(one -> new CheckedCopy(
                                 PlaceJson.of(one.getKey().place()),
                                 one.getKey().node().value(),
@@ -168,24 +168,24 @@ public record HolderReportJson(
                 Optional.of(true).filter(_ -> report.unsure()));
     }
 
-    public HolderReport toReport() {
+    public RouteHolderElectionReport toReport() {
         Map<NodeName, String> nodes = new HashMap<>();
         addresses.forEach((node, address) -> {
             if (HostName.isValid(node)) {
                 nodes.put(new NodeName(node), address);
             }
         });
-        Map<CopyEligibility.Of, CopyEligibility> checked = new HashMap<>();
+        Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked = new HashMap<>();
         states.stream()
                 .limit(MAX)
                 .filter(one -> HostName.isValid(one.node()))
                 .forEach(one -> one.place()
                         .read()
                         .forEach(place -> checked.put(
-                                new CopyEligibility.Of(place, new NodeName(one.node())),
-                                LowerCaseEnum.of(CopyEligibility.values(), one.state())
-                                        .orElse(CopyEligibility.DOWN))));
-        return new HolderReport(
+                                new ActiveCopyEligibility.Of(place, new NodeName(one.node())),
+                                LowerCaseEnum.of(ActiveCopyEligibility.values(), one.state())
+                                        .orElse(ActiveCopyEligibility.DOWN))));
+        return new RouteHolderElectionReport(
                 places.stream().limit(MAX).flatMap(HeldPlace::read).toList(),
                 ranks.stream().limit(MAX).flatMap(RankJson::read).toList(),
                 nodes,

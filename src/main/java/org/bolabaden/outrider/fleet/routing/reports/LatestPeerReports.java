@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.gone.GoneReport;
-import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
+import org.bolabaden.outrider.fleet.gone.GoneServicesReport;
+import org.bolabaden.outrider.fleet.holder.PeerElectionReports;
 
 /**
  * The last reports of the peers that were heard since this process began.
@@ -23,14 +23,14 @@ import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
  * @param holders what each says about holders
  */
 public record LatestPeerReports(
-        Map<NodeName, Optional<NodeOffers>> offers,
-        Map<NodeName, List<PublishedService>> containers,
+        Map<NodeName, Optional<NodeRouteAdvertisement>> offers,
+        Map<NodeName, List<PublishedPortService>> containers,
         Map<NodeName, ClaimAgeReport> ages,
-        Map<NodeName, GoneReport> gone,
+        Map<NodeName, GoneServicesReport> gone,
         Set<NodeName> unanswered,
         boolean removed,
         Set<String> formerNodes,
-        PeerHolderReports holders) {
+        PeerElectionReports holders) {
 
     /** The facts before any peer has answered. */
     public static final LatestPeerReports NONE =
@@ -38,12 +38,12 @@ public record LatestPeerReports(
 
     /** Creates the facts of a fleet that has removed no node. */
     public LatestPeerReports(
-            Map<NodeName, Optional<NodeOffers>> offers,
-            Map<NodeName, List<PublishedService>> containers,
+            Map<NodeName, Optional<NodeRouteAdvertisement>> offers,
+            Map<NodeName, List<PublishedPortService>> containers,
             Map<NodeName, ClaimAgeReport> ages,
-            Map<NodeName, GoneReport> gone,
+            Map<NodeName, GoneServicesReport> gone,
             Set<NodeName> unanswered) {
-        this(offers, containers, ages, gone, unanswered, false, Set.of(), PeerHolderReports.NONE);
+        this(offers, containers, ages, gone, unanswered, false, Set.of(), PeerElectionReports.NONE);
     }
 
     /** Returns these facts with what is known of removals. */
@@ -52,7 +52,7 @@ public record LatestPeerReports(
     }
 
     /** Returns these facts with what the peers say about holders. */
-    public LatestPeerReports with(PeerHolderReports heard) {
+    public LatestPeerReports with(PeerElectionReports heard) {
         return new LatestPeerReports(offers, containers, ages, gone, unanswered, removed, formerNodes, heard);
     }
 }

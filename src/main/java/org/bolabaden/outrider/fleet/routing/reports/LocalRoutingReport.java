@@ -2,10 +2,10 @@ package org.bolabaden.outrider.fleet.routing.reports;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.gone.GoneReport;
-import org.bolabaden.outrider.fleet.holder.HolderReport;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
+import org.bolabaden.outrider.fleet.gone.GoneServicesReport;
+import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
 
 /**
  * What this node tells its peers about the names that it has.
@@ -14,17 +14,17 @@ import org.bolabaden.outrider.fleet.holder.HolderReport;
  * @param containers its containers with Outrider's own labels
  */
 public record LocalRoutingReport(
-        Optional<NodeOffers> offers,
-        List<PublishedService> containers,
+        Optional<NodeRouteAdvertisement> offers,
+        List<PublishedPortService> containers,
         ClaimAgeReport ages,
-        GoneReport gone,
-        HolderReport holders) {
+        GoneServicesReport gone,
+        RouteHolderElectionReport holders) {
 
     public static final LocalRoutingReport NONE =
             new LocalRoutingReport(Optional.empty(), List.of(), ClaimAgeReport.NONE);
 
     /** Creates the report of a node that knows of no gone name. */
-    public LocalRoutingReport(Optional<NodeOffers> offers, List<PublishedService> containers, ClaimAgeReport ages) {
-        this(offers, containers, ages, GoneReport.NONE, HolderReport.EMPTY);
+    public LocalRoutingReport(Optional<NodeRouteAdvertisement> offers, List<PublishedPortService> containers, ClaimAgeReport ages) {
+        this(offers, containers, ages, GoneServicesReport.NONE, RouteHolderElectionReport.EMPTY);
     }
 }

@@ -6,12 +6,12 @@ import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.OwnersFile;
+import org.bolabaden.outrider.fleet.discovery.HostNameOwnersFile;
 import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
-import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
-import org.bolabaden.outrider.fleet.holder.HolderLedger;
+import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
+import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 
 /**
@@ -26,25 +26,25 @@ import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
  * @param holders who holds the ports, and the names whose copies are no pool
  */
 public record SavedRouting(
-        Map<NodeName, NodeOffers> routes,
+        Map<NodeName, NodeRouteAdvertisement> routes,
         SavedContainersFile containers,
-        OwnersFile owners,
-        GoneNameLedger gone,
+        HostNameOwnersFile owners,
+        GoneServiceLedger gone,
         Map<String, ReplicaMode> labels,
-        HolderLedger holders) {
+        RouteHolderLedger holders) {
 
     /** The state of a node that has saved nothing. */
     public static final SavedRouting NONE = new SavedRouting(
             Map.of(),
             SavedContainersFile.NONE,
-            new OwnersFile(Optional.empty(), Map.of(), Map.of()),
-            GoneNameLedger.EMPTY,
+            new HostNameOwnersFile(Optional.empty(), Map.of(), Map.of()),
+            GoneServiceLedger.EMPTY,
             Map.of(),
-            HolderLedger.UNSAVED);
+            RouteHolderLedger.UNSAVED);
 
     /** Returns the routes with this node's entry under its present name, so that they keep their age when it is renamed. */
-    public Map<NodeName, NodeOffers> routesFor(NodeName self) {
-        Map<NodeName, NodeOffers> all = new TreeMap<>(routes);
+    public Map<NodeName, NodeRouteAdvertisement> routesFor(NodeName self) {
+        Map<NodeName, NodeRouteAdvertisement> all = new TreeMap<>(routes);
         owners.self().map(all::remove).ifPresent(own -> all.put(self, own));
         return all;
     }
@@ -53,7 +53,7 @@ public record SavedRouting(
     public NodeLinkReport links(Configuration files) {
         NodeName self = ConfiguredNodes.of(files).self();
         return Optional.ofNullable(routesFor(self).get(self))
-                .map(NodeOffers::links)
+                .map(NodeRouteAdvertisement::links)
                 .orElse(NodeLinkReport.WHOLE);
     }
 }

@@ -8,16 +8,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.ActiveCopy;
+import org.bolabaden.outrider.config.registry.ActiveReplicaChoice;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
-import org.bolabaden.outrider.fleet.ownership.PortOrName;
+import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 
 /** Writes the fleet's turn into each service of containers that has one, so that the plan follows it. Pure. */
 public record ActiveCopyAssignment(ElectionOutcome holdings, DeadAndRenamedNodes nodes) {
@@ -26,7 +26,7 @@ public record ActiveCopyAssignment(ElectionOutcome holdings, DeadAndRenamedNodes
      *
      * @param labelled the names of the services by Outrider's own labels
      */
-    public SharedServices addTo(SharedServices shared, Set<String> labelled) {
+    public DiscoveredServicesMergeResult addTo(DiscoveredServicesMergeResult shared, Set<String> labelled) {
         if (holdings.byPlace().isEmpty()) {
             return shared;
         }
@@ -54,7 +54,7 @@ public record ActiveCopyAssignment(ElectionOutcome holdings, DeadAndRenamedNodes
         String mark = changed.values().stream()
                 .map(service -> service.name() + " " + service.turn() + service.backends())
                 .collect(Collectors.joining());
-        return new SharedServices(
+        return new DiscoveredServicesMergeResult(
                 shared.routes(),
                 shared.unserved(),
                 shared.refused(),
@@ -62,7 +62,7 @@ public record ActiveCopyAssignment(ElectionOutcome holdings, DeadAndRenamedNodes
     }
 
     private Optional<Service> inTurn(Service service, Predicate<NodeName> binding) {
-        return holdings.at(PortOrName.of(service))
+        return holdings.at(PortOrHostName.of(service))
                 .flatMap(holding -> holding.turn()
                         .filter(turn -> turn.node().map(binding::test).orElse(true))
                         .flatMap(turn -> among(service, turn))
@@ -76,7 +76,7 @@ public record ActiveCopyAssignment(ElectionOutcome holdings, DeadAndRenamedNodes
     }
 
     /** A node without a copy may reach the one in turn only by way of another copy's node, which then passes the requests on. */
-    private Optional<ActiveCopy> among(Service service, ActiveCopy turn) {
+    private Optional<ActiveReplicaChoice> among(Service service, ActiveReplicaChoice turn) {
         boolean relayed = service.route().isPresent()
                 && !service.hasLocal()
                 && turn.node().isPresent();

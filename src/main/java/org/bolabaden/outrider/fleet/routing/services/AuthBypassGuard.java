@@ -6,18 +6,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughOutages;
+import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
-import org.bolabaden.outrider.fleet.ownership.NameOwners;
-import org.bolabaden.outrider.fleet.ownership.RejectedClaim;
+import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
+import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 
 /**
  * Keeps a guarded name from an open rival of another kind of label, and from one that is passed through. Among HTTP routers
- * {@link NameOwners} does the same. Pure, and equal on all nodes that have the same offers.
+ * {@link HostNameOwnershipRules} does the same. Pure, and equal on all nodes that have the same offers.
  *
  * <p>An owner with a guard holds its name against the open containers of other nodes that rank below it. It goes on holding for ten minutes
  * after it has stopped, and for as long as Docker has the stopped container, so that a restart opens nothing.
@@ -33,10 +33,10 @@ record AuthBypassGuard(Map<SniName, List<Claim>> holds, DeadAndRenamedNodes node
      *
      * @param owners tells which nodes services.yaml forbids a host, and which are dead
      */
-    static AuthBypassGuard of(Stream<Claim> claims, NameOwners owners) {
+    static AuthBypassGuard of(Stream<Claim> claims, HostNameOwnershipRules owners) {
         return new AuthBypassGuard(
                 claims.filter(claim -> claim.isGuarded() && claim.sharing() != Claim.Sharing.LOCAL_ONLY)
-                        .filter(claim -> claim.isPassed() || (!claim.runs() && claim.serves(EdgeScheme.HTTPS)))
+                        .filter(claim -> claim.isPassed() || (!claim.runs() && claim.serves(EntryPointScheme.HTTPS)))
                         .filter(claim ->
                                 owners.whyNot(claim.host().text(), claim.node()).isEmpty())
                         .collect(Collectors.groupingBy(SniName::ofClaim)),
@@ -57,7 +57,7 @@ record AuthBypassGuard(Map<SniName, List<Claim>> holds, DeadAndRenamedNodes node
      * Returns the refusal of an open claim to a host, if a passed name holds it. An HTTP router loses only to client certificates: it
      * goes before a TCP router, as in one Traefik.
      */
-    Optional<RejectedClaim> refusal(Claim claim) {
+    Optional<RejectedHostNameClaim> refusal(Claim claim) {
         if (claim.isGuarded()) {
             return Optional.empty();
         }
@@ -66,19 +66,19 @@ record AuthBypassGuard(Map<SniName, List<Claim>> holds, DeadAndRenamedNodes node
                 .filter(hold ->
                         claim.source() == Claim.Source.OUTRIDER || hold.source() == Claim.Source.CLIENT_CERTIFICATE)
                 .findFirst()
-                .map(hold -> RejectedClaim.guarded(claim, hold.node()));
+                .map(hold -> RejectedHostNameClaim.guarded(claim, hold.node()));
     }
 
     /** Returns the open passed names that wait for a stopped owner, each with that owner's node. A running one is chosen anyway. */
-    Map<PassthroughOutages.Copy, NodeName> waiting(List<Claim> claims) {
-        Map<PassthroughOutages.Copy, NodeName> waiting = new HashMap<>();
+    Map<UnavailablePassthroughReplicas.Copy, NodeName> waiting(List<Claim> claims) {
+        Map<UnavailablePassthroughReplicas.Copy, NodeName> waiting = new HashMap<>();
         claims.stream()
                 .filter(claim -> claim.isPassed() && !claim.isGuarded())
                 .forEach(claim -> holdsAgainst(claim)
                         .filter(hold -> !hold.runs() && outranks(hold, claim))
                         .findFirst()
                         .ifPresent(hold -> waiting.put(
-                                new PassthroughOutages.Copy(claim.node(), SniName.ofClaim(claim)), hold.node())));
+                                new UnavailablePassthroughReplicas.Copy(claim.node(), SniName.ofClaim(claim)), hold.node())));
         return waiting;
     }
 
@@ -90,6 +90,6 @@ record AuthBypassGuard(Map<SniName, List<Claim>> holds, DeadAndRenamedNodes node
     }
 
     private static int priority(Claim passed) {
-        return passed.requests().priorities().getOrDefault(EdgeScheme.HTTPS, 0);
+        return passed.requests().priorities().getOrDefault(EntryPointScheme.HTTPS, 0);
     }
 }

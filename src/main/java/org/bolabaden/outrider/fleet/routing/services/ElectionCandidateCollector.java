@@ -12,23 +12,23 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.ContainerState;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
-import org.bolabaden.outrider.fleet.gone.AbsenceReason;
-import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
-import org.bolabaden.outrider.fleet.gone.MissingName;
-import org.bolabaden.outrider.fleet.gone.StoredClaimKey;
+import org.bolabaden.outrider.fleet.gone.MissingServiceReason;
+import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
+import org.bolabaden.outrider.fleet.gone.MissingServiceNotice;
+import org.bolabaden.outrider.fleet.gone.StoredRouteClaimKey;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
-import org.bolabaden.outrider.fleet.holder.CopyId;
+import org.bolabaden.outrider.fleet.holder.ApplicationCopyId;
 import org.bolabaden.outrider.fleet.holder.ElectionCandidate;
 import org.bolabaden.outrider.fleet.holder.ElectionCandidates;
-import org.bolabaden.outrider.fleet.holder.HolderElection;
-import org.bolabaden.outrider.fleet.holder.HolderLedger;
+import org.bolabaden.outrider.fleet.holder.RouteHolderElection;
+import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
 import org.bolabaden.outrider.fleet.holder.LocalCopyInfo;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
-import org.bolabaden.outrider.fleet.ownership.NameOwners;
-import org.bolabaden.outrider.fleet.ownership.PortOrName;
-import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
-import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
+import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
+import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 
 /**
  * Lists the claims of all nodes as contenders for places. Pure.
@@ -40,22 +40,22 @@ import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 public record ElectionCandidateCollector(
         NodeName self,
         Registry files,
-        FleetClaims claims,
+        FleetRouteClaims claims,
         Set<NodeName> withTraefik,
         DeadAndRenamedNodes nodes,
-        GoneNameLedger gone,
+        GoneServiceLedger gone,
         Optional<ContainerStates> docker) {
 
     /** Returns the contenders for all ports, and for the hosts that have a holder or ask for one. */
-    public ElectionCandidates all(HolderLedger known, boolean dockerRead, boolean traefikRead) {
+    public ElectionCandidates all(RouteHolderLedger known, boolean dockerRead, boolean traefikRead) {
         List<Claim> asking = asking().toList();
         Set<String> hosts =
-                known.holders().keySet().stream().map(PortOrName::host).collect(Collectors.toCollection(HashSet::new));
+                known.holders().keySet().stream().map(PortOrHostName::host).collect(Collectors.toCollection(HashSet::new));
         asking.stream()
                 .filter(claim -> claim.copies().takesTurns())
                 .forEach(claim -> hosts.add(claim.host().text()));
-        NameOwners rules = new NameOwners(files, nodes);
-        Map<PortOrName, List<ElectionCandidate>> byPlace = ElectionCandidates.grouped(
+        HostNameOwnershipRules rules = new HostNameOwnershipRules(files, nodes);
+        Map<PortOrHostName, List<ElectionCandidate>> byPlace = ElectionCandidates.grouped(
                 asking.stream()
                         .filter(claim -> !claim.hasHost()
                                 || (hosts.contains(claim.host().text())
@@ -80,7 +80,7 @@ public record ElectionCandidateCollector(
                 claims.all().stream().filter(claim -> claim.isShared() && !isFormerAddress(claim)),
                 withTraefik.stream()
                         .flatMap(node -> gone.of(node).stream()
-                                .filter(missing -> missing.name().kind() == StoredClaimKey.Kind.PASSED)
+                                .filter(missing -> missing.name().kind() == StoredRouteClaimKey.Kind.PASSED)
                                 .map(missing -> claims.ofMissing(node, missing))));
     }
 
@@ -95,7 +95,7 @@ public record ElectionCandidateCollector(
 
     /** Returns the claim's application once for each Compose project that runs it on that node. */
     private Stream<ApplicationId> applications(Claim claim, List<LocalCopyInfo> notes) {
-        PortOrName place = claim.place();
+        PortOrHostName place = claim.place();
         ApplicationId application = ApplicationId.of(claim);
         if (place.isPort()) {
             return Stream.of(application);
@@ -114,16 +114,16 @@ public record ElectionCandidateCollector(
     }
 
     private ElectionCandidate contender(Claim claim, ApplicationId application) {
-        StoredClaimKey name = StoredClaimKey.of(claim);
+        StoredRouteClaimKey name = StoredRouteClaimKey.of(claim);
         NodeName node = nodes.present(claim.node());
-        Optional<MissingName> missing =
+        Optional<MissingServiceNotice> missing =
                 gone.of(node).stream().filter(one -> one.name().equals(name)).findFirst();
-        Optional<Instant> stopped = claim.gone().or(() -> missing.map(MissingName::since));
+        Optional<Instant> stopped = claim.gone().or(() -> missing.map(MissingServiceNotice::since));
         Optional<Instant> ended =
                 stopped.or(() -> Optional.ofNullable(nodes.dead().get(node)));
         Optional<ContainerStates> own = node.equals(self) ? docker : Optional.empty();
         boolean over =
-                missing.filter(one -> one.absence() == AbsenceReason.REMOVED).isPresent()
+                missing.filter(one -> one.absence() == MissingServiceReason.REMOVED).isPresent()
                         || (ended.isPresent() && gone.hasForgotten(node, name))
                         || own.filter(states -> states.isOfOneOff(name.asker(), name.host()))
                                 .isPresent();
@@ -131,15 +131,15 @@ public record ElectionCandidateCollector(
                 stopped.isPresent() ? ElectionCandidate.Presence.STOPPED : ElectionCandidate.Presence.RUNS;
         return new ElectionCandidate(
                 claim,
-                new CopyId(node, application),
+                new ApplicationCopyId(node, application),
                 over ? ElectionCandidate.Presence.ENDED : presence,
                 own.flatMap(states -> states.of(claim.place(), application)).map(ContainerState::container),
                 ended);
     }
 
     /** Returns true if this node's container is known to be removed. Only Docker can tell that, so a router from a file never is. */
-    public boolean isRemoved(PortOrName place, CopyId id) {
-        if (!place.isByOwnLabel() && !id.application().name().endsWith("@" + LabelAdapter.PROVIDER)) {
+    public boolean isRemoved(PortOrHostName place, ApplicationCopyId id) {
+        if (!place.isByOwnLabel() && !id.application().name().endsWith("@" + LabelConfigParser.PROVIDER)) {
             return false;
         }
         return !awaitsRestore(place)
@@ -148,22 +148,22 @@ public record ElectionCandidateCollector(
     }
 
     /** Docker on the new host of a restored node has none of its containers, although no operator has removed them. */
-    private boolean awaitsRestore(PortOrName place) {
+    private boolean awaitsRestore(PortOrHostName place) {
         return gone.of(self).stream()
-                .filter(MissingName::isNotRestored)
-                .map(MissingName::name)
+                .filter(MissingServiceNotice::isNotRestored)
+                .map(MissingServiceNotice::name)
                 .anyMatch(name -> name.hasHost()
                         ? name.host().equals(place.host())
-                        : PortOrName.port(name.port()).equals(place));
+                        : PortOrHostName.port(name.port()).equals(place));
     }
 
     /** Returns the ids of this node's stopped names that have to stay among its offers. */
-    public Set<String> kept(HolderElection decision) {
+    public Set<String> kept(RouteHolderElection decision) {
         Set<String> stopped = gone.waiting(self);
         return stopped.isEmpty()
                 ? Set.of()
                 : asking().filter(claim -> claim.node().equals(self) && stopped.contains(claim.id()))
-                        .filter(claim -> decision.remembers(claim.place(), new CopyId(self, ApplicationId.of(claim))))
+                        .filter(claim -> decision.remembers(claim.place(), new ApplicationCopyId(self, ApplicationId.of(claim))))
                         .map(Claim::id)
                         .collect(Collectors.toSet());
     }

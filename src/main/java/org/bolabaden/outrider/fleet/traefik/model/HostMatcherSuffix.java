@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.names.HostName;
  *
  * @param names host names that the matcher probably takes, the most usual first
  */
-record HostMatcherSuffix(ClaimedHost pattern, List<String> names) {
+record HostMatcherSuffix(HostNameOrWildcard pattern, List<String> names) {
 
     private static final int LONGEST = 500;
     private static final String DOT = "\\.";
@@ -54,13 +54,13 @@ record HostMatcherSuffix(ClaimedHost pattern, List<String> names) {
         return of(
                 domain,
                 Stream.of(before, longer)
-                        .map(start -> PathExample.of(start).substring(1) + ending)
+                        .map(start -> ExamplePathGenerator.of(start).substring(1) + ending)
                         .toList());
     }
 
     private static Optional<HostMatcherSuffix> of(String domain, List<String> examples) {
-        return Optional.of(ClaimedHost.below(domain.toLowerCase(Locale.ROOT)))
-                .filter(ClaimedHost::isFull)
+        return Optional.of(HostNameOrWildcard.below(domain.toLowerCase(Locale.ROOT)))
+                .filter(HostNameOrWildcard::isFull)
                 .map(pattern -> new HostMatcherSuffix(
                         pattern,
                         Stream.concat(Stream.of(pattern.sample()), examples.stream())

@@ -61,7 +61,7 @@ final class MatcherValidator {
 
     private static void checkValue(String matcher, String value) {
         if (matcher.endsWith("Regexp")) {
-            GoRegex.fault(value).ifPresent(fault -> {
+            GoRegexValidator.fault(value).ifPresent(fault -> {
                 throw new RuleException("the regular expression of " + matcher + " is wrong: " + fault);
             });
         } else if (matcher.startsWith("Path") && !value.startsWith("/")) {

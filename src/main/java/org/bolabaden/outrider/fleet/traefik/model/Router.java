@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.traefik.model;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.support.observe.RuleRedactor;
+import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 
 /**
  * A router of Traefik with its definition.
@@ -116,8 +116,8 @@ public record Router(
     /** Returns Traefik's errors and warnings about the router, without the secrets that they may quote. */
     public String errors() {
         String errors = String.join("; ", definition.at("error").texts());
-        // An error about a rule may quote a single value of it, which RuleRedactor would not recognise.
-        if (ABOUT_A_RULE.matcher(errors).find() && !RuleRedactor.of(ruleText()).equals(ruleText())) {
+        // An error about a rule may quote a single value of it, which TraefikRuleRedactor would not recognise.
+        if (ABOUT_A_RULE.matcher(errors).find() && !TraefikRuleRedactor.of(ruleText()).equals(ruleText())) {
             return "its rule is invalid";
         }
         return QUOTED_LOGIN.matcher(errors).replaceFirst("$1");
@@ -130,7 +130,7 @@ public record Router(
 
     /** Returns true if this or an earlier release of Outrider wrote the router, with or without an entry point before its name. */
     public static boolean isOwn(String name, TraefikConfigTree definition) {
-        if (!name.endsWith("@" + FileAdapter.PROVIDER)) {
+        if (!name.endsWith("@" + FileConfigParser.PROVIDER)) {
             return false;
         }
         return name.startsWith(":")

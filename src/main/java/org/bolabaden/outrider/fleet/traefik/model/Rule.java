@@ -44,9 +44,9 @@ public sealed interface Rule {
      * @param arguments without quotes, at least one
      * @param pattern the compiled argument of a matcher of hosts or paths; empty if it is no valid regular expression
      */
-    record Matcher(String name, List<String> arguments, Optional<RulePattern> pattern) implements Rule {
+    record Matcher(String name, List<String> arguments, Optional<CachedRuleRegex> pattern) implements Rule {
         public static Matcher of(String name, List<String> arguments) {
-            return new Matcher(name, List.copyOf(arguments), Matchers.compile(name, arguments.getFirst()));
+            return new Matcher(name, List.copyOf(arguments), RuleMatcherEvaluator.compile(name, arguments.getFirst()));
         }
 
         public String argument() {
@@ -64,12 +64,12 @@ public sealed interface Rule {
     }
 
     /**
-     * Parses leniently and translates into the syntax of Traefik 3. A rule with {@link HostHidingRuleRewriter} gets its hosts back.
+     * Parses leniently and translates into the syntax of Traefik 3. A rule with {@link HostToRegexpRewriter} gets its hosts back.
      *
      * @throws RuleException if the text is no rule, or cannot be translated
      */
     static Rule read(String text, Syntax syntax) {
-        return new V2Translation(syntax).of(asWritten(HostHidingRuleRewriter.read(text)));
+        return new V2RuleTranslator(syntax).of(asWritten(HostToRegexpRewriter.read(text)));
     }
 
     /** Reads a rule that may protect a host. If it is unreadable, it takes some requests of every host name in its text. */
@@ -109,7 +109,7 @@ public sealed interface Rule {
     /** The hosts that the rule names and may take requests for, sorted. A wildcard is not a named host. */
     default Set<String> hosts() {
         return matchers()
-                .flatMap(matcher -> Matchers.namedHost(matcher).stream())
+                .flatMap(matcher -> RuleMatcherEvaluator.namedHost(matcher).stream())
                 .filter(this::mayTake)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -122,7 +122,7 @@ public sealed interface Rule {
             case Any any ->
                 any.parts().stream().map(part -> part.reach(host)).reduce(RuleCoverage.NOTHING, RuleCoverage::or);
             case Not not -> not.part().reach(host).not();
-            case Matcher matcher -> Matchers.reach(matcher, host);
+            case Matcher matcher -> RuleMatcherEvaluator.reach(matcher, host);
         };
     }
 
@@ -145,7 +145,7 @@ public sealed interface Rule {
             case All all -> all.parts().stream().allMatch(Rule::takesUnnamedHosts);
             case Any any -> any.parts().stream().anyMatch(Rule::takesUnnamedHosts);
             case Not not -> true;
-            case Matcher matcher -> Matchers.namedHost(matcher).isEmpty();
+            case Matcher matcher -> RuleMatcherEvaluator.namedHost(matcher).isEmpty();
         };
     }
 
@@ -179,6 +179,6 @@ public sealed interface Rule {
 
     /** Returns true if the rule looks at anything but host and path. */
     default boolean usesMoreThanHostAndPath() {
-        return matchers().anyMatch(matcher -> !Matchers.isOfHost(matcher) && !Matchers.isOfPath(matcher));
+        return matchers().anyMatch(matcher -> !RuleMatcherEvaluator.isOfHost(matcher) && !RuleMatcherEvaluator.isOfPath(matcher));
     }
 }

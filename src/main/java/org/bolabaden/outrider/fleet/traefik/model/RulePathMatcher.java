@@ -24,7 +24,7 @@ final class RulePathMatcher {
                     case PERHAPS -> Answer.PERHAPS;
                     case NO -> Answer.YES;
                 };
-            case Rule.Matcher matcher -> Matchers.answer(matcher, host, path);
+            case Rule.Matcher matcher -> RuleMatcherEvaluator.answer(matcher, host, path);
         };
     }
 
@@ -37,7 +37,7 @@ final class RulePathMatcher {
         List<String> paths = Stream.concat(
                         Stream.of("/", UNUSED_PATH),
                         rule.matchers()
-                                .filter(Matchers::isOfPath)
+                                .filter(RuleMatcherEvaluator::isOfPath)
                                 .map(RulePathMatcher::candidate)
                                 .filter(path -> path.startsWith("/")))
                 .sorted(Comparator.comparing(path -> isExact(rule, host, path)))
@@ -56,6 +56,6 @@ final class RulePathMatcher {
     }
 
     private static String candidate(Rule.Matcher matcher) {
-        return matcher.pattern().isPresent() ? PathExample.of(matcher.argument()) : matcher.argument();
+        return matcher.pattern().isPresent() ? ExamplePathGenerator.of(matcher.argument()) : matcher.argument();
     }
 }

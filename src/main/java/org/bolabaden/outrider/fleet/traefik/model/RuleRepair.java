@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.traefik.model;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.support.observe.RuleRedactor;
+import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 
 /** Repairs the usual slips in a rule: single quotes, a bracket that is missing or spare at the end, and the syntax of Traefik 2. Pure. */
 public final class RuleRepair {
@@ -12,7 +12,7 @@ public final class RuleRepair {
 
     /** Returns a rule that Traefik takes; empty if these repairs give none, or if the rule may hold a secret. */
     public static Optional<String> of(String rule, Protocol protocol) {
-        if (rule.length() > LONGEST || !RuleRedactor.of(rule).equals(rule)) {
+        if (rule.length() > LONGEST || !TraefikRuleRedactor.of(rule).equals(rule)) {
             return Optional.empty();
         }
         String quoted = rule.strip().replace('\'', '`');

@@ -13,7 +13,7 @@ public record TlsOptions(String name, TraefikConfigTree definition) implements C
 
     /** Returns the full name of the options that a router in a file calls so. */
     public static String inFile(String name) {
-        return name.equals(DEFAULT) ? name : ConfigElement.qualified(name, FileAdapter.PROVIDER);
+        return name.equals(DEFAULT) ? name : ConfigElement.qualified(name, FileConfigParser.PROVIDER);
     }
 
     /** Returns true if the handshake asks the client for a certificate, whether or not it insists. */

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 record AddressLookup(
         Resolver resolver,
         ProxyResolvedNameWatcher proxied,
-        DueQueue<TimedTask> deadlines,
+        DueQueue<DeadlineTask> deadlines,
         LongSupplier clock,
         CheckScheduler checks) {
     /** Starts the check by finding its backend's addresses. */

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
-import org.bolabaden.outrider.health.probe.FailureReasons;
+import org.bolabaden.outrider.health.probe.FailureReasonMapper;
 import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
+import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 import org.bolabaden.outrider.health.probe.protocols.NextStep;
 import org.bolabaden.outrider.health.probe.protocols.Prober;
 import org.bolabaden.outrider.health.probe.socket.CheckSocket;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * One check on its own connection, from the SYN to the verdict. The {@link Prober} decides what is sent and expected.
  * Confined to the loop's thread.
  */
-final class CheckConnection extends TimedTask {
+final class CheckConnection extends DeadlineTask {
     /** The phase that the check's connection is in. */
     private sealed interface Stage {}
 
@@ -58,13 +58,13 @@ final class CheckConnection extends TimedTask {
     long tlsNanos;
     long firstByteNanos;
     int status;
-    ProbeTargetDetails observed = ProbeTargetDetails.NOTHING;
+    ProbeResultDetails observed = ProbeResultDetails.NOTHING;
 
     /** Set only for a plain port check, which at times waits to see whether the peer hangs up. */
     private final @Nullable PeerCloseWaitPolicy watch;
 
     /** Set only for a check that goes through a node's edge. */
-    private final @Nullable HandshakeBudgetTracker edge;
+    private final @Nullable HandshakeDelayTracker edge;
 
     private final ProbeLoop host;
     private CheckSocket channel;
@@ -82,7 +82,7 @@ final class CheckConnection extends TimedTask {
         this.host = host;
         this.whenReady = () -> host.ready(this);
         this.watch = plan.asksForPortAlone() ? target.hangUpsAt(address.orElseThrow()) : null;
-        this.edge = HandshakeBudgetTracker.of(target);
+        this.edge = HandshakeDelayTracker.of(target);
         this.openedNanos = host.now();
         this.stepNanos = openedNanos;
     }
@@ -174,12 +174,12 @@ final class CheckConnection extends TimedTask {
             edge.timedOut(now);
         }
         if (plan.overDatagrams() && firstByteNanos == 0) {
-            observed = ProbeTargetDetails.SILENCE;
+            observed = ProbeResultDetails.SILENCE;
         }
         end(
                 switch (stage) {
                     case Connecting connecting -> new FailureReason(Kind.CONNECT_TIMEOUT);
-                    case Handshaking handshaking -> FailureReasons.tls("timeout");
+                    case Handshaking handshaking -> FailureReasonMapper.tls("timeout");
                     case Talking talking -> new FailureReason(Kind.RESPONSE_TIMEOUT);
                     case Sending sending -> new FailureReason(Kind.RESPONSE_TIMEOUT);
                     case Preparing preparing -> throw new IllegalStateException("a deadline that stands still");
@@ -208,7 +208,7 @@ final class CheckConnection extends TimedTask {
         try {
             step.take();
         } catch (IOException e) {
-            end(stage instanceof Connecting ? FailureReasons.ofConnect(e) : FailureReasons.ofExchange(e));
+            end(stage instanceof Connecting ? FailureReasonMapper.ofConnect(e) : FailureReasonMapper.ofExchange(e));
         } catch (UnsupportedAddressTypeException e) {
             // The backend has an IPv6 address, and this machine has no IPv6.
             end(new FailureReason(Kind.UNREACHABLE));
@@ -301,7 +301,7 @@ final class CheckConnection extends TimedTask {
                 if (edge != null) {
                     edge.answered();
                 }
-                observed = ProbeTargetDetails.certificate(handshaking.wire.certificateExpiry());
+                observed = ProbeResultDetails.certificate(handshaking.wire.certificateExpiry());
                 introduce(new Talking(handshaking.wire, handshaking.conversation));
             }
         }

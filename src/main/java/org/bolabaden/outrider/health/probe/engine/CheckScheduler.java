@@ -7,9 +7,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import org.bolabaden.outrider.health.probe.CheckBudgetCharge;
+import org.bolabaden.outrider.health.probe.CheckThrottlePolicy;
 import org.bolabaden.outrider.health.probe.FailureReason;
-import org.bolabaden.outrider.health.probe.FailureReasons;
+import org.bolabaden.outrider.health.probe.FailureReasonMapper;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.ProbeResult.Timings;
 import org.bolabaden.outrider.support.process.ProcessRunner;
@@ -25,9 +25,9 @@ final class CheckScheduler {
     /** A check that waits for its edge stays on the schedule, and is due again after this time. Its result may be known by then. */
     private static final long RECONSIDERED_AFTER = Duration.ofSeconds(1).toNanos();
 
-    private final EdgeCheckQueues edges = new EdgeCheckQueues();
+    private final ThrottledCheckQueues edges = new ThrottledCheckQueues();
     private final CheckSchedule roster;
-    private final DueQueue<TimedTask> deadlines = new DueQueue<>();
+    private final DueQueue<DeadlineTask> deadlines = new DueQueue<>();
     private final RunningChecks running;
     private final ProbeLoop loop;
     private final AddressLookup names;
@@ -70,7 +70,7 @@ final class CheckScheduler {
         if (due != null) {
             idle = Math.min(idle, due.at() - now);
         }
-        TimedTask deadline = deadlines.first();
+        DeadlineTask deadline = deadlines.first();
         if (deadline != null) {
             idle = Math.min(idle, deadline.at() - now);
         }
@@ -84,7 +84,7 @@ final class CheckScheduler {
 
     /** Times out the late checks, then starts those that are due. Call it after all ready bytes were read. */
     void run(long now) {
-        for (TimedTask late = deadlines.poll(now); late != null; late = deadlines.poll(now)) {
+        for (DeadlineTask late = deadlines.poll(now); late != null; late = deadlines.poll(now)) {
             late.onTimeout(now);
         }
         for (int begun = 0; begun < BURST; begun++) {
@@ -105,7 +105,7 @@ final class CheckScheduler {
     }
 
     private void due(ScheduledCheck target, long now) {
-        Optional<CheckBudgetCharge> charge = reports.charge(target);
+        Optional<CheckThrottlePolicy> charge = reports.charge(target);
         if (charge.isPresent()) {
             edges.add(target, charge.get(), now);
             roster.schedule(target, now + RECONSIDERED_AFTER);
@@ -226,7 +226,7 @@ final class CheckScheduler {
             putOff(target, "cannot look up " + target.plan.address.host());
             return;
         }
-        fail(target, now - target.startedNanos, FailureReasons.dns(word), Optional.empty());
+        fail(target, now - target.startedNanos, FailureReasonMapper.dns(word), Optional.empty());
     }
 
     /** Reports a check that failed before it had a connection. */
@@ -272,7 +272,7 @@ final class CheckScheduler {
 
     void abort(ScheduledCheck target) {
         edges.remove(target);
-        TimedTask underWay = target.underWay;
+        DeadlineTask underWay = target.underWay;
         if (underWay == null) {
             running.removeWaiting(target);
             return;

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
+import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Several checks that run at once and give one result: one for each address of a host name, or the parts of a composite
  * check. Each has its own connection and deadline. Confined to the loop's thread.
  */
-final class CombinedCheck extends TimedTask {
+final class CombinedCheck extends DeadlineTask {
     /** The longest line in which the combined result describes its members' results. */
     private static final int LONGEST_LINE = 240;
 
@@ -109,7 +109,7 @@ final class CombinedCheck extends TimedTask {
         }
         Optional<InetSocketAddress> address =
                 rule == Rule.EACH_ADDRESS ? decisive.address() : target.reported(target.address());
-        ProbeTargetDetails observed = new ProbeTargetDetails(
+        ProbeResultDetails observed = new ProbeResultDetails(
                 results()
                         .flatMap(result -> result.observed().certificateExpiry().stream())
                         .min(Comparator.naturalOrder()),

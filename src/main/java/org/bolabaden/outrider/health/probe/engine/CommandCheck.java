@@ -5,12 +5,12 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.ProbeResult.Timings;
-import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
+import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 import org.bolabaden.outrider.support.process.ProcessRunner;
 import org.bolabaden.outrider.support.process.ProcessRunner.Result;
 
 /** One run of a check's command, on its own thread, from its start until all its processes have ended. */
-final class CommandCheck extends TimedTask {
+final class CommandCheck extends DeadlineTask {
     /**
      * The most commands that run at once; the others wait. A process costs a thousand times as much as a connection.
      */
@@ -61,7 +61,7 @@ final class CommandCheck extends TimedTask {
                 ExternalCommand.judge(end),
                 target.reported(target.address()),
                 0,
-                ProbeTargetDetails.said(
+                ProbeResultDetails.said(
                         ExternalCommand.said(target.plan.command().words(), end)));
     }
 

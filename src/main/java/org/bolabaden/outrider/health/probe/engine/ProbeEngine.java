@@ -25,7 +25,7 @@ import org.bolabaden.outrider.health.probe.ProbeSettings;
 import org.bolabaden.outrider.health.probe.ProbeStatistics;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.MemoizedResults;
+import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 
 /**
  * Checks backends on their schedules, on one thread and one selector: thousands of checks a second cost little more
@@ -40,17 +40,17 @@ public final class ProbeEngine implements Stage {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private final ProbeSettings settings;
-    private final Workers workers;
+    private final ProbeThreadPools workers;
     private final ProbeCounters counters = new ProbeCounters();
     private final Map<Long, CompletableFuture<ProbeResult>> singleChecks = new ConcurrentHashMap<>();
     private final AtomicLong asked = new AtomicLong();
     private final ProbeLoop loop;
     private final Thread thread;
-    private final MemoizedResults<BackendId, PreparedCheck> lastPrepared = new MemoizedResults<>();
+    private final KeyedMemoizer<BackendId, PreparedCheck> lastPrepared = new KeyedMemoizer<>();
     private List<PreparedCheck> listed = List.of();
     private final Map<ServiceName, List<PreparedCheck>> unlisted = new LinkedHashMap<>();
 
-    private ProbeEngine(ProbeSettings settings, ProbeListener listener, EventSink events, Workers workers)
+    private ProbeEngine(ProbeSettings settings, ProbeListener listener, EventSink events, ProbeThreadPools workers)
             throws IOException {
         this.settings = settings;
         this.workers = workers;
@@ -79,7 +79,7 @@ public final class ProbeEngine implements Stage {
 
     static ProbeEngine start(ProbeSettings settings, ProbeListener listener, EventSink events, NameService names) {
         try {
-            ProbeEngine engine = new ProbeEngine(settings, listener, events, Workers.start(names));
+            ProbeEngine engine = new ProbeEngine(settings, listener, events, ProbeThreadPools.start(names));
             engine.thread.start();
             return engine;
         } catch (IOException e) {

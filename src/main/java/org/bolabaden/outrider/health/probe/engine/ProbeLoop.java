@@ -55,11 +55,11 @@ final class ProbeLoop implements Runnable {
     private volatile CheckSockets sockets;
     private long lastAwake;
 
-    ProbeLoop(ProbeSettings settings, Workers workers, ProbeListener listener, ProbeCounters counters, EventSink events)
+    ProbeLoop(ProbeSettings settings, ProbeThreadPools workers, ProbeListener listener, ProbeCounters counters, EventSink events)
             throws IOException {
         this.workers = workers.tls();
         this.tls = new TlsContexts(settings.tls());
-        DescriptorShortage shortage = new DescriptorShortage();
+        FileDescriptorShortage shortage = new FileDescriptorShortage();
         NameService names = workers.names();
         AllowedAddressPolicy rule = settings.addresses();
         this.resolver = resolver(workers, name -> rule.require(name, names.resolve(name)), shortage, this::moved);
@@ -85,7 +85,7 @@ final class ProbeLoop implements Runnable {
                 new ResourceLimitReporter(events, counters, shortage));
     }
 
-    private Resolver resolver(Workers workers, NameService names, DescriptorShortage shortage, Resolver.Moves moves) {
+    private Resolver resolver(ProbeThreadPools workers, NameService names, FileDescriptorShortage shortage, Resolver.Moves moves) {
         return new Resolver(names, shortage, workers.lookups(), workers.patient(), this::post, System::nanoTime, moves);
     }
 

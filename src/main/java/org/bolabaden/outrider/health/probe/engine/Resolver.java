@@ -64,7 +64,7 @@ final class Resolver {
     private final Map<String, Name> denied = new HashMap<>();
 
     private final NameService service;
-    private final DescriptorShortage shortage;
+    private final FileDescriptorShortage shortage;
     private final Executor workers;
     private final Executor patient;
     private final Consumer<Runnable> loop;
@@ -84,7 +84,7 @@ final class Resolver {
      */
     Resolver(
             NameService service,
-            DescriptorShortage shortage,
+            FileDescriptorShortage shortage,
             Executor workers,
             Executor patient,
             Consumer<Runnable> loop,

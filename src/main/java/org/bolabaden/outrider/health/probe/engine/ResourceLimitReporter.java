@@ -21,12 +21,12 @@ final class ResourceLimitReporter {
 
     private final EventSink events;
     private final ProbeCounters counters;
-    private final DescriptorShortage shortage;
+    private final FileDescriptorShortage shortage;
     private boolean limited;
     private long lastMet;
     private long postponed;
 
-    ResourceLimitReporter(EventSink events, ProbeCounters counters, DescriptorShortage shortage) {
+    ResourceLimitReporter(EventSink events, ProbeCounters counters, FileDescriptorShortage shortage) {
         this.events = events;
         this.counters = counters;
         this.shortage = shortage;

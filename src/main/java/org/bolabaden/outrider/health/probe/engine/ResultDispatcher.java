@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.bolabaden.outrider.health.probe.CheckBudgetCharge;
+import org.bolabaden.outrider.health.probe.CheckThrottlePolicy;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.support.observe.Event;
@@ -64,7 +64,7 @@ final class ResultDispatcher {
         }
     }
 
-    Optional<CheckBudgetCharge> charge(ScheduledCheck target) {
+    Optional<CheckThrottlePolicy> charge(ScheduledCheck target) {
         try {
             return listener.charge(target.plan.backend, target.doubted || target.echoOf != null);
         } catch (RuntimeException e) {

@@ -21,7 +21,7 @@ final class RunningChecks {
     private final Optional<String> fewDescriptors;
 
     private final ProbeLoop loop;
-    private final DueQueue<TimedTask> deadlines;
+    private final DueQueue<DeadlineTask> deadlines;
     private final ProcessRunner commands;
     private final ResultDispatcher reports;
     private final ResourceLimitReporter limits;
@@ -30,12 +30,12 @@ final class RunningChecks {
     RunningChecks(
             int maxConcurrent,
             ProbeLoop loop,
-            DueQueue<TimedTask> deadlines,
+            DueQueue<DeadlineTask> deadlines,
             ProcessRunner commands,
             ResultDispatcher reports,
             ResourceLimitReporter limits,
             CheckScheduler checks) {
-        int budget = DescriptorBudget.ofThisProcess();
+        int budget = FileDescriptorBudget.ofThisProcess();
         this.sockets = new ConcurrencyLimit(Math.min(maxConcurrent, budget));
         this.fewDescriptors = budget < maxConcurrent
                 ? Optional.of("health checks are delayed: the open-files limit (ulimit -n)"
@@ -199,7 +199,7 @@ final class RunningChecks {
                 + " socket: " + e.getMessage(), now);
     }
 
-    private void begun(TimedTask underWay, long opened) {
+    private void begun(DeadlineTask underWay, long opened) {
         ScheduledCheck target = underWay.target;
         target.underWay = underWay;
         target.startedAt = Instant.now();

@@ -43,11 +43,11 @@ final class ScheduledCheck extends DueQueue.Entry {
     final @Nullable CombinedCheck partOf;
     /** The lookup, connection or command that the running check waits for. */
     @Nullable
-    TimedTask underWay;
+    DeadlineTask underWay;
 
     /** The queue of the edge for whose budget the check waits, or in which it holds a place. */
     @Nullable
-    EdgeCheckQueue edge;
+    ThrottledCheckQueue edge;
 
     Instant startedAt = Instant.EPOCH;
     long startedNanos;

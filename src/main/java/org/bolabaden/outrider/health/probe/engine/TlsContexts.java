@@ -14,7 +14,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.tls.BrowserNameVerifier;
+import org.bolabaden.outrider.support.tls.BrowserStyleHostnameVerifier;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.bolabaden.outrider.support.tls.PemFiles;
 import org.bolabaden.outrider.support.tls.PemFiles.Stamp;
@@ -68,7 +68,7 @@ final class TlsContexts {
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
         }
         if (!HostName.isAddress(name)) {
-            parameters.setServerNames(List.of(BrowserNameVerifier.asked(name)));
+            parameters.setServerNames(List.of(BrowserStyleHostnameVerifier.asked(name)));
         }
         if (peer.http2()) {
             parameters.setApplicationProtocols(new String[] {"h2"});
@@ -110,7 +110,7 @@ final class TlsContexts {
             context.init(
                     keys,
                     files.host
-                            .map(host -> BrowserNameVerifier.verifying(host, trust))
+                            .map(host -> BrowserStyleHostnameVerifier.verifying(host, trust))
                             .orElse(trust),
                     null);
             context.getClientSessionContext().setSessionTimeout(SESSION_SECONDS);

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
-import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
+import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 
 /**
  * Checks a DNS server with one query (RFC 1035). Netty's codec for DNS over TCP encodes the messages; a datagram is the
@@ -54,7 +54,7 @@ public final class DnsProber implements Prober {
     }
 
     @Override
-    public NextStep connected(Instant now, ProbeTargetDetails observed) {
+    public NextStep connected(Instant now, ProbeResultDetails observed) {
         return new NextStep.Say(source.query(id));
     }
 

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.health.probe.FailureReason;
-import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
+import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 
 /**
  * Runs an HTTP/1.1 check over HTTP/2. It translates the request and the response as a gateway does (RFC 9113 §8.3), so
@@ -46,7 +46,7 @@ public record Http1OverHttp2(Prober.Source http1, String scheme) implements Prob
         }
 
         @Override
-        public NextStep connected(Instant now, ProbeTargetDetails observed) {
+        public NextStep connected(Instant now, ProbeResultDetails observed) {
             NextStep step = http1.connected(now, observed);
             if (!(step instanceof NextStep.Say said)) {
                 return step;

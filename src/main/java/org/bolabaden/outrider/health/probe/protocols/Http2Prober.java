@@ -18,7 +18,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
-import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
+import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 
 /**
  * One request over HTTP/2 and its answer. Netty's codec converts between bytes and frames in an embedded channel; an
@@ -76,7 +76,7 @@ final class Http2Prober implements Prober {
     }
 
     @Override
-    public NextStep connected(Instant now, ProbeTargetDetails observed) {
+    public NextStep connected(Instant now, ProbeResultDetails observed) {
         // Buffers come from the heap and are never released, because an abandoned check has no chance to release them.
         channel.config().setAllocator(new UnpooledByteBufAllocator(false, true));
         channel.pipeline().addLast(frames);

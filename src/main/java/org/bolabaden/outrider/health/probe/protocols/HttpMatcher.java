@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.checks.HeaderValue;
+import org.bolabaden.outrider.config.registry.checks.ExpectedHeaderValue;
 import org.bolabaden.outrider.config.registry.checks.Regex;
 import org.jspecify.annotations.Nullable;
 
@@ -62,17 +62,17 @@ final class HttpMatcher {
                 : new BodyMatcher.Whole(this);
     }
 
-    private static Map<String, Predicate<String>> ready(Map<String, HeaderValue> expected) {
+    private static Map<String, Predicate<String>> ready(Map<String, ExpectedHeaderValue> expected) {
         Map<String, Predicate<String>> ready = new LinkedHashMap<>();
         expected.forEach((name, value) -> ready.put(name.toLowerCase(Locale.ROOT), predicate(value)));
         // Nearly all of these maps are empty and each backend has two, so the shared empty map saves memory.
         return ready.isEmpty() ? Map.of() : ready;
     }
 
-    private static Predicate<String> predicate(HeaderValue value) {
+    private static Predicate<String> predicate(ExpectedHeaderValue value) {
         return switch (value) {
-            case HeaderValue.Exactly exactly -> exactly.text()::equals;
-            case HeaderValue.Matching matching -> {
+            case ExpectedHeaderValue.Exactly exactly -> exactly.text()::equals;
+            case ExpectedHeaderValue.Matching matching -> {
                 Pattern pattern = matching.regex().pattern();
                 yield seen -> pattern.matcher(seen).find();
             }

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
-import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
+import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +48,7 @@ public final class HttpProber implements Prober {
     }
 
     @Override
-    public NextStep connected(Instant now, ProbeTargetDetails observed) {
+    public NextStep connected(Instant now, ProbeResultDetails observed) {
         return source.said;
     }
 

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.health.probe.protocols;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import org.bolabaden.outrider.health.probe.FailureReason;
-import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
+import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 
 /**
  * The protocol of one check; each kind of check has its own prober. A prober knows no sockets, clocks or threads: it is
@@ -17,7 +17,7 @@ public interface Prober {
      * @param now when the check started
      * @param observed what is known of the peer so far
      */
-    NextStep connected(Instant now, ProbeTargetDetails observed);
+    NextStep connected(Instant now, ProbeResultDetails observed);
 
     /** Takes the next bytes from the peer, at least one. Bytes that the prober leaves in the buffer are lost. */
     NextStep received(ByteBuffer bytes);

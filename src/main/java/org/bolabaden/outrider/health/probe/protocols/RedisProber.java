@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
-import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
+import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 import org.bolabaden.outrider.support.redis.RedisProtocolException;
 import org.bolabaden.outrider.support.redis.Reply;
 import org.bolabaden.outrider.support.secret.SecretFile;
@@ -40,7 +40,7 @@ public final class RedisProber implements Prober {
     public static final int LARGEST_ANSWER = 64 * 1024;
 
     private final Source source;
-    private final ReplyReader replies = new ReplyReader(LARGEST_ANSWER);
+    private final RedisReplyReader replies = new RedisReplyReader(LARGEST_ANSWER);
     private final Queue<SentCommand> asked = new ArrayDeque<>();
     private Optional<String> refusedLogin = Optional.empty();
 
@@ -57,7 +57,7 @@ public final class RedisProber implements Prober {
     }
 
     @Override
-    public NextStep connected(Instant now, ProbeTargetDetails observed) {
+    public NextStep connected(Instant now, ProbeResultDetails observed) {
         return source.introduction(now, asked);
     }
 

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
 import org.bolabaden.outrider.config.registry.checks.TcpExpectation;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
-import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
+import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 import org.jspecify.annotations.Nullable;
 
 /** Checks any protocol that has a greeting: it optionally sends some bytes, and then expects certain bytes back. */
@@ -27,7 +27,7 @@ public final class TcpProber implements Prober {
     }
 
     @Override
-    public NextStep connected(Instant now, ProbeTargetDetails observed) {
+    public NextStep connected(Instant now, ProbeResultDetails observed) {
         return source.send == null ? NextStep.LISTEN : source.send;
     }
 

@@ -3,19 +3,19 @@ package org.bolabaden.outrider.health.probe.protocols;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
-import org.bolabaden.outrider.health.probe.FailureReasons;
-import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
+import org.bolabaden.outrider.health.probe.FailureReasonMapper;
+import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 
 /**
  * A check that consists of the TLS handshake alone. The certificate must stay valid for at least {@code minValidity}.
  */
 public record TlsProber(Duration minValidity) implements Prober {
     @Override
-    public NextStep connected(Instant now, ProbeTargetDetails observed) {
+    public NextStep connected(Instant now, ProbeResultDetails observed) {
         boolean soon = observed.certificateExpiry()
                 .filter(expiry -> expiry.isBefore(now.plus(minValidity)))
                 .isPresent();
-        return soon ? new NextStep.Failed(FailureReasons.tls("expires_soon")) : NextStep.PASSED;
+        return soon ? new NextStep.Failed(FailureReasonMapper.tls("expires_soon")) : NextStep.PASSED;
     }
 
     @Override

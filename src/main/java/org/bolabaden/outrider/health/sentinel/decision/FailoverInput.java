@@ -28,7 +28,7 @@ record FailoverInput(
         SentinelQuorum roster,
         Map<SentinelId, Sentinel> heard,
         LastRoleReplies roles,
-        CurrentPrimary standing,
+        LastPrimaryDecision standing,
         Instant now,
         List<Sentinel> voices) {
     // Sentinels exchange their configuration every 2 s. A configuration that has not spread after five such rounds is
@@ -45,7 +45,7 @@ record FailoverInput(
             SentinelQuorum roster,
             Map<SentinelId, Sentinel> heard,
             LastRoleReplies roles,
-            CurrentPrimary standing,
+            LastPrimaryDecision standing,
             Instant now) {
         this(roster, heard, roles, standing, now, voicesAmong(heard, roster, now));
     }

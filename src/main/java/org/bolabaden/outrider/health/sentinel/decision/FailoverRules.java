@@ -25,9 +25,9 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * enough that the present primary does not say master. If the present primary died before it could say that it follows,
  * it is enough that a majority has named another server for ten seconds.
  *
- * <p>An operator who promotes a server by hand starts the epochs again: {@link ManualPromotion} has the rule for that.
+ * <p>An operator who promotes a server by hand starts the epochs again: {@link ManualPromotionCheck} has the rule for that.
  */
-record FailoverRules(FailoverInput situation, CurrentPrimary standing, Set<Endpoint> listed) {
+record FailoverRules(FailoverInput situation, LastPrimaryDecision standing, Set<Endpoint> listed) {
     /**
      * Decides whether to keep, confirm, replace or depose the primary.
      *
@@ -85,7 +85,7 @@ record FailoverRules(FailoverInput situation, CurrentPrimary standing, Set<Endpo
 
     private FailoverDecision byHand(Named named) {
         Optional<String> obstacle = listed.contains(named.address())
-                ? new ManualPromotion(situation, named).obstacle()
+                ? new ManualPromotionCheck(situation, named).obstacle()
                 : Optional.of("it is not a backend of the service");
         if (obstacle.isPresent()) {
             return new FailoverDecision.Keep(names(named) + ", but no failover chose it, and " + obstacle.get());

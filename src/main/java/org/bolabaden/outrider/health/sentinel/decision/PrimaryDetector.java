@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Finds a service's primary through Sentinels, by {@code ROLE}, or from the registry. Immutable and pure. */
-public sealed interface PrimaryDetector permits MasterTracker, RolePrimaryDetector, StaticPrimaryDetector {
+public sealed interface PrimaryDetector permits SentinelPrimaryDetector, RolePrimaryDetector, StaticPrimaryDetector {
     /** Returns the detector's state after one more signal. */
     default PrimaryDetector next(SentinelUpdate signal) {
         return this;
@@ -37,8 +37,8 @@ public sealed interface PrimaryDetector permits MasterTracker, RolePrimaryDetect
     }
 
     /** Returns the decision that must survive a restart. */
-    default CurrentPrimary standing() {
-        return CurrentPrimary.NONE;
+    default LastPrimaryDecision standing() {
+        return LastPrimaryDecision.NONE;
     }
 
     /** Returns the history of the service's failovers. */

@@ -38,8 +38,8 @@ public record PrimaryStateFile(Map<ServiceName, SavedPrimary> services) {
         return decisions().equals(other.decisions());
     }
 
-    private Map<ServiceName, CurrentPrimary> decisions() {
-        Map<ServiceName, CurrentPrimary> all = new HashMap<>();
+    private Map<ServiceName, LastPrimaryDecision> decisions() {
+        Map<ServiceName, LastPrimaryDecision> all = new HashMap<>();
         services.forEach((name, one) -> all.put(name, one.standing()));
         return all;
     }

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  */
 public record RolePrimaryDetector(
         TrackedMaster followed,
-        CurrentPrimary standing,
+        LastPrimaryDecision standing,
         LastRoleReplies roles,
         Set<BackendId> serving,
         FailoverHistory timeline)
@@ -35,7 +35,7 @@ public record RolePrimaryDetector(
     }
 
     public static RolePrimaryDetector begin(
-            TrackedMaster followed, CurrentPrimary standing, FailoverHistory timeline, Instant now) {
+            TrackedMaster followed, LastPrimaryDecision standing, FailoverHistory timeline, Instant now) {
         return new RolePrimaryDetector(followed, standing, LastRoleReplies.none(now), Set.of(), timeline);
     }
 
@@ -48,7 +48,7 @@ public record RolePrimaryDetector(
     public RolePrimaryDetector forgetting() {
         Set<BackendId> ready =
                 standing.isNew() ? serving : primary().offered().map(Set::of).orElse(Set.of());
-        return new RolePrimaryDetector(followed, CurrentPrimary.NONE, roles, ready, timeline);
+        return new RolePrimaryDetector(followed, LastPrimaryDecision.NONE, roles, ready, timeline);
     }
 
     public RolePrimaryDetector following(TrackedMaster other) {
@@ -98,7 +98,7 @@ public record RolePrimaryDetector(
         FailoverDecision decision = new FailoverDecision.Offer(next, Epoch.ZERO, false, proof);
         return new RolePrimaryDetector(
                 followed,
-                CurrentPrimary.offering(next, Epoch.ZERO, roles.at(), false, proof),
+                LastPrimaryDecision.offering(next, Epoch.ZERO, roles.at(), false, proof),
                 roles,
                 serving,
                 timeline.ruled(decision, standing, followed, roles.at()));

@@ -43,7 +43,7 @@ record SavedPrimariesJson(@JsonSetter(nulls = Nulls.FAIL) Map<String, OfService>
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Stale> stale,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PastFailover> failovers) {
         static OfService of(SavedPrimary saved) {
-            CurrentPrimary current = saved.standing();
+            LastPrimaryDecision current = saved.standing();
             return new OfService(
                     saved.source(),
                     current.primary().map(Server::of),
@@ -67,7 +67,7 @@ record SavedPrimariesJson(@JsonSetter(nulls = Nulls.FAIL) Map<String, OfService>
             return new SavedPrimary(
                     service,
                     source,
-                    new CurrentPrimary(
+                    new LastPrimaryDecision(
                             primary.map(Server::toEndpoint), new Epoch(epoch), since, byVotes, proof, former),
                     failovers.stream().map(one -> one.toFailover(service)).toList());
         }

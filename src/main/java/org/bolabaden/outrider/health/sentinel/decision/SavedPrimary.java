@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  *     ignored
  * @param failovers the recent failovers, the newest last
  */
-public record SavedPrimary(ServiceName service, String source, CurrentPrimary standing, List<Failover> failovers) {
+public record SavedPrimary(ServiceName service, String source, LastPrimaryDecision standing, List<Failover> failovers) {
     public static final String BY_ROLE = "role";
 
     public SavedPrimary {
@@ -36,7 +36,7 @@ public record SavedPrimary(ServiceName service, String source, CurrentPrimary st
 
     static String source(PrimaryDetector detector) {
         return switch (detector) {
-            case MasterTracker tracker -> bySentinels(tracker.followed().master());
+            case SentinelPrimaryDetector tracker -> bySentinels(tracker.followed().master());
             case RolePrimaryDetector _ -> BY_ROLE;
             case StaticPrimaryDetector _ -> "by hand";
         };

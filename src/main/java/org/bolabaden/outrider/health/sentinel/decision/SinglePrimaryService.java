@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.PrimarySource;
+import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -19,13 +19,13 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param ownHosts the hosts of the backends that run on this node
  */
 public record SinglePrimaryService(
-        ServiceName service, PrimarySource source, Map<Endpoint, BackendId> listed, Set<String> ownHosts) {
+        ServiceName service, PrimaryDetectionMethod source, Map<Endpoint, BackendId> listed, Set<String> ownHosts) {
     public SinglePrimaryService {
         listed = Map.copyOf(listed);
     }
 
     /** Creates a service that has no backend on this node. */
-    public SinglePrimaryService(ServiceName service, PrimarySource source, Map<Endpoint, BackendId> listed) {
+    public SinglePrimaryService(ServiceName service, PrimaryDetectionMethod source, Map<Endpoint, BackendId> listed) {
         this(service, source, listed, Set.of());
     }
 
@@ -42,7 +42,7 @@ public record SinglePrimaryService(
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    private static Optional<PrimarySource> source(Service service) {
+    private static Optional<PrimaryDetectionMethod> source(Service service) {
         return service.primary();
     }
 

@@ -10,13 +10,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.answers.AttachedReplicas;
-import org.bolabaden.outrider.health.sentinel.answers.PrimaryFacts;
+import org.bolabaden.outrider.health.sentinel.answers.PrimaryServerInfo;
 import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
-import org.bolabaden.outrider.health.sentinel.decision.MasterTracker;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
 import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
-import org.bolabaden.outrider.health.sentinel.sessions.SentinelFacts;
+import org.bolabaden.outrider.health.sentinel.sessions.SentinelReadinessInfo;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -34,13 +34,13 @@ public record FailoverReadiness(
         TrackedMaster followed,
         Optional<Endpoint> primary,
         List<ConnectionStatus> sentinels,
-        Map<Endpoint, SentinelFacts> said,
+        Map<Endpoint, SentinelReadinessInfo> said,
         List<ConnectionStatus> servers,
         Map<Endpoint, RedisRole> roles,
         Set<Endpoint> unpromotable,
-        PrimaryFacts facts) {
+        PrimaryServerInfo facts) {
 
-    public static FailoverReadiness of(MasterTracker tracker, SentinelConnector connector) {
+    public static FailoverReadiness of(SentinelPrimaryDetector tracker, SentinelConnector connector) {
         ServiceName service = tracker.followed().service();
         List<ConnectionStatus> servers = concerning(service, connector.servers());
         Map<Endpoint, RedisRole> roles = new HashMap<>();
@@ -59,11 +59,11 @@ public record FailoverReadiness(
                 servers,
                 roles,
                 connector.unpromotable(),
-                primary.map(connector.facts()::get).orElse(PrimaryFacts.NONE));
+                primary.map(connector.facts()::get).orElse(PrimaryServerInfo.NONE));
     }
 
     /** What keeps the Sentinels from a failover can keep a new node from its first offer too. */
-    private static Optional<Endpoint> namedBeforeAnyOffer(MasterTracker tracker) {
+    private static Optional<Endpoint> namedBeforeAnyOffer(SentinelPrimaryDetector tracker) {
         List<Endpoint> named = tracker.heard().values().stream()
                 .map(one -> one.view().address())
                 .distinct()
@@ -89,7 +89,7 @@ public record FailoverReadiness(
                         new SentinelRisks(this).all(),
                         primary.stream()
                                 .flatMap(at -> Stream.concat(
-                                        new ReplicaRisks(this, at).all(), RefusedWrites.of(this, at).stream())))
+                                        new ReplicaRisks(this, at).all(), WriteRefusalDiagnosis.of(this, at).stream())))
                 .toList();
     }
 
@@ -104,7 +104,7 @@ public record FailoverReadiness(
     }
 
     /** Returns the Sentinels of whose facts the test holds, sorted by address. */
-    List<Endpoint> sentinelsThat(Predicate<SentinelFacts> test) {
+    List<Endpoint> sentinelsThat(Predicate<SentinelReadinessInfo> test) {
         return said.entrySet().stream()
                 .filter(one -> test.test(one.getValue()))
                 .map(Map.Entry::getKey)

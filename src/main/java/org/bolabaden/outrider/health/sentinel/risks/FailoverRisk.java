@@ -48,7 +48,7 @@ record FailoverRisk(
     }
 
     Cause cause(ServiceName service, Instant since) {
-        if (subject.equals(RefusedWrites.SUBJECT)) {
+        if (subject.equals(WriteRefusalDiagnosis.SUBJECT)) {
             return Cause.ofOutage(
                     CauseKind.WRITES_REFUSED, service.value(), title, why, next, since, List.of(service.value()));
         }
@@ -57,7 +57,7 @@ record FailoverRisk(
                 service + " " + subject,
                 Condition.TROUBLE,
                 title,
-                subject.equals(StalledFailover.SUBJECT) ? "" : "the next failover of " + service + " may fail",
+                subject.equals(StalledFailoverDiagnosis.SUBJECT) ? "" : "the next failover of " + service + " may fail",
                 why,
                 next,
                 since,

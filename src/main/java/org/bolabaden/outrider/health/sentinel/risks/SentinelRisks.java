@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.health.sentinel.answers.MasterView;
 import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
 import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
-import org.bolabaden.outrider.health.sentinel.sessions.SentinelFacts;
+import org.bolabaden.outrider.health.sentinel.sessions.SentinelReadinessInfo;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.redis.ConnectionError;
 
@@ -48,7 +48,7 @@ final class SentinelRisks {
                 missing.stream(),
                 known.primary()
                         .map(this::ofWorking)
-                        .orElseGet(() -> explained ? Stream.empty() : new StalledFailover(known).risk().stream()));
+                        .orElseGet(() -> explained ? Stream.empty() : new StalledFailoverDiagnosis(known).risk().stream()));
     }
 
     private Stream<FailoverRisk> missing() {
@@ -118,7 +118,7 @@ final class SentinelRisks {
 
     /** Returns the risks of the Sentinels that answer. One that is wrong about the primary hears no greeting of the others either. */
     private Stream<FailoverRisk> ofWorking(Endpoint primary) {
-        Map<Endpoint, SentinelFacts> watching = new TreeMap<>();
+        Map<Endpoint, SentinelReadinessInfo> watching = new TreeMap<>();
         List<FailoverRisk> risks = new ArrayList<>();
         new TreeMap<>(known.said())
                 .forEach((at, said) -> aboutPrimary(at, said.view(), primary)
@@ -162,7 +162,7 @@ final class SentinelRisks {
                         + sentinel.host() + "."));
     }
 
-    private Optional<FailoverRisk> withoutReplicas(Endpoint sentinel, SentinelFacts said) {
+    private Optional<FailoverRisk> withoutReplicas(Endpoint sentinel, SentinelReadinessInfo said) {
         if (said.replicas() > 0 || known.linkedReplicas().isEmpty()) {
             return Optional.empty();
         }

@@ -264,7 +264,7 @@ public final class PrimarySwitchover {
     }
 
     private <T> T use(Endpoint server, Function<RedisConnection, Future<T>> what) throws Failed, InterruptedException {
-        return await(connector.use(RoleSessions.place(watch.source(), server).orElseThrow(), what));
+        return await(connector.use(RolePollingSessions.place(watch.source(), server).orElseThrow(), what));
     }
 
     private static <T> T await(CompletionStage<T> answer) throws Failed, InterruptedException {

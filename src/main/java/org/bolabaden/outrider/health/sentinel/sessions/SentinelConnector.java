@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.answers.MinReplicas;
-import org.bolabaden.outrider.health.sentinel.answers.PrimaryFacts;
+import org.bolabaden.outrider.health.sentinel.answers.PrimaryServerInfo;
 import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.support.internals.VertxLoops;
@@ -61,7 +61,7 @@ public class SentinelConnector implements InboundConnector {
     private final WorkerExecutor fileWorkers;
     private volatile @Nullable Sessions sessions;
 
-    private record Sessions(RedisConnector dialer, SentinelSessions sentinels, RoleSessions roles) {}
+    private record Sessions(RedisConnector dialer, SentinelSessions sentinels, RolePollingSessions roles) {}
 
     /** Creates the connector on the stages' event loop. */
     public SentinelConnector(@Identifier("stages") Vertx vertx) {
@@ -90,11 +90,11 @@ public class SentinelConnector implements InboundConnector {
                         host, HostResolver.Lookup.ofTheMachine().of(host)),
                 clock);
         RedisConnector dialer =
-                new RedisConnector(loop.owner(), fileWorkers, names, LARGEST_ANSWER, new PasswordlessServers(events));
+                new RedisConnector(loop.owner(), fileWorkers, names, LARGEST_ANSWER, new PasswordlessServerReporter(events));
         sessions = new Sessions(
                 dialer,
                 new SentinelSessions(dialer, names, buffer, clock, events),
-                new RoleSessions(dialer, names, buffer, clock));
+                new RolePollingSessions(dialer, names, buffer, clock));
     }
 
     /**
@@ -166,12 +166,12 @@ public class SentinelConnector implements InboundConnector {
     }
 
     /** What the offered primaries have said about themselves, by address. */
-    public Map<Endpoint, PrimaryFacts> facts() {
+    public Map<Endpoint, PrimaryServerInfo> facts() {
         return Optional.ofNullable(sessions).map(all -> all.roles().facts()).orElse(Map.of());
     }
 
     /** Returns what each connected Sentinel has said about the service's master. */
-    public Map<Endpoint, SentinelFacts> sentinelFacts(ServiceName service) {
+    public Map<Endpoint, SentinelReadinessInfo> sentinelFacts(ServiceName service) {
         return Optional.ofNullable(sessions)
                 .map(all -> all.sentinels().facts(service))
                 .orElse(Map.of());

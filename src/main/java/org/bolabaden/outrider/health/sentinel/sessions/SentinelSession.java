@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.redis.ConnectionTarget;
 import org.bolabaden.outrider.support.redis.RedisConnection;
 import org.bolabaden.outrider.support.redis.RedisConnector;
 import org.bolabaden.outrider.support.redis.RedisProtocolException;
-import org.bolabaden.outrider.support.redis.RedisRefusedException;
+import org.bolabaden.outrider.support.redis.RedisErrorReplyException;
 import org.bolabaden.outrider.support.redis.Reply;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +59,7 @@ final class SentinelSession {
     private final SentinelSessions listener;
     private final Map<String, Map<SentinelId, Endpoint>> othersByMaster = new HashMap<>();
 
-    private final ReplicaQuery replicas = new ReplicaQuery();
+    private final SentinelReplicasQuery replicas = new SentinelReplicasQuery();
     private Set<String> masters = Set.of();
     private Set<ServiceName> urgent = Set.of();
     private int failedAttempts;
@@ -172,7 +172,7 @@ final class SentinelSession {
 
     /** Handles a failed subscription. If the login lacks the permission, the Sentinel is still asked every second. */
     private void notSubscribed(int own, Throwable fault) {
-        if (!(fault instanceof RedisRefusedException refused) || !refused.code().equals("NOPERM")) {
+        if (!(fault instanceof RedisErrorReplyException refused) || !refused.code().equals("NOPERM")) {
             lost(own, fault);
         } else if (own == generation) {
             subscriptionRefused = true;
@@ -227,7 +227,7 @@ final class SentinelSession {
     /** Pings the subscribed connection. A refusal also counts as a sign of life. */
     private void ping(int own, RedisConnection subscribed) {
         subscribed.ask(ANSWER, "PING").onFailure(fault -> {
-            if (!(fault instanceof RedisRefusedException)) {
+            if (!(fault instanceof RedisErrorReplyException)) {
                 lost(own, fault);
             }
         });
@@ -299,7 +299,7 @@ final class SentinelSession {
             }
             if (view.succeeded()) {
                 answered(own, link, master, view.result(), known(address), known(others));
-            } else if (view.cause() instanceof RedisRefusedException refused
+            } else if (view.cause() instanceof RedisErrorReplyException refused
                     && String.valueOf(refused.getMessage()).contains("No such master")) {
                 useful();
                 listener.unknown(this, master);
@@ -318,7 +318,7 @@ final class SentinelSession {
             if (own != generation) {
                 return;
             }
-            if (view.failed() && !(view.cause() instanceof RedisRefusedException)) {
+            if (view.failed() && !(view.cause() instanceof RedisErrorReplyException)) {
                 lost(own, view.cause());
                 return;
             }
@@ -364,7 +364,7 @@ final class SentinelSession {
         replicas.ask(link, master, seen.get(), ReplyParser.number(fields, "num-slaves"))
                 .onSuccess(watched -> {
                     if (own == generation) {
-                        listener.learned(this, master, SentinelFacts.of(seen.get(), fields, peers, watched, tilt));
+                        listener.learned(this, master, SentinelReadinessInfo.of(seen.get(), fields, peers, watched, tilt));
                     }
                 });
     }

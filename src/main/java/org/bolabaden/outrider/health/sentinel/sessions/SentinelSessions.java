@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.PrimarySource;
+import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.answers.MasterView;
@@ -52,7 +52,7 @@ final class SentinelSessions {
     private Set<ServiceName> urgent = Set.of();
     private boolean looksAgain;
     private final ObservableValue<List<ConnectionStatus>> reached = new ObservableValue<>(List.of());
-    private final ObservableValue<Map<ServiceName, Map<Endpoint, SentinelFacts>>> facts =
+    private final ObservableValue<Map<ServiceName, Map<Endpoint, SentinelReadinessInfo>>> facts =
             new ObservableValue<>(Map.of());
 
     /** One Sentinel, reached with one login and TLS setting. */
@@ -60,7 +60,7 @@ final class SentinelSessions {
         private final SentinelSession session;
         private final Map<ServiceName, SentinelSignalSequencer> relays = new HashMap<>();
         private final Map<ServiceName, Map<SentinelId, Endpoint>> others = new HashMap<>();
-        private final Map<ServiceName, SentinelFacts> facts = new HashMap<>();
+        private final Map<ServiceName, SentinelReadinessInfo> facts = new HashMap<>();
         private final Map<ServiceName, String> silent = new HashMap<>();
         private final Set<ServiceName> unresolved = new HashSet<>();
         private Instant wantedAt;
@@ -99,7 +99,7 @@ final class SentinelSessions {
         Map<ServiceName, TrackedMaster> next = new HashMap<>();
         Map<ServiceName, SentinelSettings> how = new HashMap<>();
         for (SinglePrimaryService watch : watches) {
-            if (watch.source() instanceof PrimarySource.Sentinels sentinels) {
+            if (watch.source() instanceof PrimaryDetectionMethod.Sentinels sentinels) {
                 next.put(watch.service(), TrackedMaster.of(watch, sentinels.settings()));
                 how.put(watch.service(), sentinels.settings());
             }
@@ -234,7 +234,7 @@ final class SentinelSessions {
     }
 
     /** Records what the Sentinel says about its readiness to replace that master. */
-    void learned(SentinelSession session, String master, SentinelFacts said) {
+    void learned(SentinelSession session, String master, SentinelReadinessInfo said) {
         of(session).ifPresent(member -> {
             for (ServiceName service : concerned(member, master)) {
                 Optional.ofNullable(followed.get(service))
@@ -341,7 +341,7 @@ final class SentinelSessions {
 
     private void publishStatus() {
         List<ConnectionStatus> all = new ArrayList<>();
-        Map<ServiceName, Map<Endpoint, SentinelFacts>> said = new HashMap<>();
+        Map<ServiceName, Map<Endpoint, SentinelReadinessInfo>> said = new HashMap<>();
         members.values().forEach(member -> {
             member.facts.forEach((service, one) -> said.computeIfAbsent(service, _ -> new HashMap<>())
                     .put(member.session.place().address(), one));
@@ -382,7 +382,7 @@ final class SentinelSessions {
     }
 
     /** Returns what each connected Sentinel has said about the service's master. Any thread may call it. */
-    Map<Endpoint, SentinelFacts> facts(ServiceName service) {
+    Map<Endpoint, SentinelReadinessInfo> facts(ServiceName service) {
         return facts.get().getOrDefault(service, Map.of());
     }
 

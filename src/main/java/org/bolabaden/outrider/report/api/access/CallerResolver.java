@@ -126,9 +126,9 @@ public class CallerResolver {
 
     private static boolean isService(int uid) {
         try (Stream<String> ranges = Files.lines(CONTAINER_USERS, StandardCharsets.ISO_8859_1)) {
-            return ServiceAccounts.isOne(uid, ownUid(), ranges);
+            return UnixServiceAccounts.isOne(uid, ownUid(), ranges);
         } catch (IOException | UncheckedIOException none) {
-            return ServiceAccounts.isOne(uid, ownUid(), Stream.empty());
+            return UnixServiceAccounts.isOne(uid, ownUid(), Stream.empty());
         }
     }
 

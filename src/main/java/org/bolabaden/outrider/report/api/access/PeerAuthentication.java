@@ -14,8 +14,8 @@ import org.bolabaden.outrider.fleet.peers.CallingPeerInfo;
 import org.bolabaden.outrider.fleet.peers.PeerAdmission;
 import org.bolabaden.outrider.fleet.peers.proof.AuthenticationInfoHeader;
 import org.bolabaden.outrider.fleet.peers.proof.Nonces;
-import org.bolabaden.outrider.fleet.peers.proof.PeerKey;
-import org.bolabaden.outrider.fleet.peers.proof.PeerRequest;
+import org.bolabaden.outrider.fleet.peers.proof.PeerHmacKey;
+import org.bolabaden.outrider.fleet.peers.proof.PeerRequestNonces;
 import org.bolabaden.outrider.fleet.peers.proof.PeerToken;
 import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
 import org.bolabaden.outrider.report.stages.QueryableStages;
@@ -84,7 +84,7 @@ public class PeerAuthentication {
     }
 
     /** A peer's request that proved knowledge of the token behind this key. */
-    public record Proven(PeerRequest question, PeerKey key) {}
+    public record Proven(PeerRequestNonces question, PeerHmacKey key) {}
 
     /**
      * Admits the request if it comes from a peer, as far as the settings allow that to be checked. Call it on a worker
@@ -110,11 +110,11 @@ public class PeerAuthentication {
      * @throws NotAuthorizedException when it is not proven; the response carries a nonce
      * @throws ForbiddenException when its sender is no node of the fleet
      */
-    public Proven admitProof(HttpServerRequest request, PeerKey key) {
-        PeerRequest.Signed signed = PeerRequest.read(request.getHeader("Authorization"))
+    public Proven admitProof(HttpServerRequest request, PeerHmacKey key) {
+        PeerRequestNonces.Signed signed = PeerRequestNonces.read(request.getHeader("Authorization"))
                 .orElseThrow(() -> new NotAuthorizedException(
                         "only the sidecar of another node may read this; a bearer token is not accepted",
-                        PeerRequest.challenge(nonces.current())));
+                        PeerRequestNonces.challenge(nonces.current())));
         byProof(signed, key, request).requireMeans(stages.settings().node());
         PeerAdmission admission = admission(request);
         if (admission != PeerAdmission.LISTED) {
@@ -135,7 +135,7 @@ public class PeerAuthentication {
 
     private Visitor admit(Path file, HttpServerRequest request) {
         PeerToken.Loaded known = read(file);
-        Optional<PeerRequest.Signed> signed = PeerRequest.read(request.getHeader("Authorization"));
+        Optional<PeerRequestNonces.Signed> signed = PeerRequestNonces.read(request.getHeader("Authorization"));
         return signed.isPresent() ? byProof(signed.get(), known.key(), request) : byToken(file, known.key(), request);
     }
 
@@ -148,9 +148,9 @@ public class PeerAuthentication {
         }
     }
 
-    private Visitor byProof(PeerRequest.Signed signed, PeerKey key, HttpServerRequest request) {
-        PeerRequest question = signed.question();
-        if (!PeerKey.isSame(key.proofOf(question), signed.proof())) {
+    private Visitor byProof(PeerRequestNonces.Signed signed, PeerHmacKey key, HttpServerRequest request) {
+        PeerRequestNonces question = signed.question();
+        if (!PeerHmacKey.isSame(key.proofOf(question), signed.proof())) {
             if (tokens.isOneTooMany(request)) {
                 throw new TooManyWrongTokensException(CallerResolver.address(request), true);
             }
@@ -163,7 +163,7 @@ public class PeerAuthentication {
         return new Visitor(Optional.of(nonces.current()), Optional.of(new Proven(question, key)));
     }
 
-    private Visitor byToken(Path file, PeerKey key, HttpServerRequest request) {
+    private Visitor byToken(Path file, PeerHmacKey key, HttpServerRequest request) {
         try {
             tokens.require(file, request, UNREADABLE, REMEDY);
         } catch (NotAuthorizedException without) {
@@ -181,6 +181,6 @@ public class PeerAuthentication {
     }
 
     private NotAuthorizedException unknown() {
-        return new NotAuthorizedException(REMEDY, "Bearer", PeerRequest.challenge(nonces.current()));
+        return new NotAuthorizedException(REMEDY, "Bearer", PeerRequestNonces.challenge(nonces.current()));
     }
 }

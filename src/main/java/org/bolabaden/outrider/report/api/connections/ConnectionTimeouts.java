@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
-import org.bolabaden.outrider.support.internals.HttpInternals;
+import org.bolabaden.outrider.support.internals.VertxHttpInternals;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +48,7 @@ public class ConnectionTimeouts {
     static final long MAX_UNSENT = 16L << 20;
     /**
      * The unsent bytes of one response at which its writer has to wait: a scrape of about 10,000 backends. The total
-     * exceeds {@link #MAX_UNSENT} before all {@link GetConcurrencyLimit#AT_ONCE} writers wait.
+     * exceeds {@link #MAX_UNSENT} before all {@link GetRequestConcurrencyLimit#AT_ONCE} writers wait.
      */
     static final int MAX_UNSENT_OF_ONE = 8 << 20;
 
@@ -57,9 +57,9 @@ public class ConnectionTimeouts {
     private static final Duration IDLE_LOOK = Duration.ofSeconds(8);
 
     private final Vertx vertx;
-    private final GetConcurrencyLimit turns;
+    private final GetRequestConcurrencyLimit turns;
     // Peers have their own queue, so that a busy reader cannot make another node take this one for dead.
-    private final GetConcurrencyLimit peers;
+    private final GetRequestConcurrencyLimit peers;
     private final Map<HttpConnection, Visit> visits = new ConcurrentHashMap<>();
     // These two are guarded by this object's lock.
     private long timer = -1;
@@ -94,7 +94,7 @@ public class ConnectionTimeouts {
             HttpServerRequest first = now.first();
             Duration patience =
                     first == null ? unsent ? ANSWER : now.came() ? NEXT : FIRST : !first.isEnded() ? BODY : ANSWER;
-            return !(first != null && GetConcurrencyLimit.isStream(first.response()))
+            return !(first != null && GetRequestConcurrencyLimit.isStream(first.response()))
                     && nowNanos - now.sinceNanos() > patience.toNanos();
         }
 
@@ -110,8 +110,8 @@ public class ConnectionTimeouts {
 
     public ConnectionTimeouts(Vertx vertx) {
         this.vertx = vertx;
-        turns = new GetConcurrencyLimit(vertx);
-        peers = new GetConcurrencyLimit(vertx);
+        turns = new GetRequestConcurrencyLimit(vertx);
+        peers = new GetRequestConcurrencyLimit(vertx);
     }
 
     /** Has the connections looked at within a second. */
@@ -146,7 +146,7 @@ public class ConnectionTimeouts {
     /** Begins to track a new connection. */
     public void opened(HttpConnection connection) {
         visits.put(connection, new Visit());
-        HttpInternals.limitUnsent(connection, MAX_UNSENT_OF_ONE);
+        VertxHttpInternals.limitUnsent(connection, MAX_UNSENT_OF_ONE);
         connection.closeHandler(closed -> {
             visits.remove(connection);
             lookSoon();
@@ -169,7 +169,7 @@ public class ConnectionTimeouts {
 
     /** Marks the request's connection as authenticated, by a valid token or another proof. Any thread may call this. */
     public void proven(HttpServerRequest request) {
-        ConnectionCountLimit.proven(HttpInternals.channel(request.connection()));
+        ConnectionCountLimit.proven(VertxHttpInternals.channel(request.connection()));
     }
 
     /** Queues an API request, so that only a few are answered at once. Call it on the request's event loop. */
@@ -217,7 +217,7 @@ public class ConnectionTimeouts {
 
     /** Returns how many bytes of responses are waiting to be sent on the connection. */
     static long unsent(HttpConnection connection) {
-        return unsent(HttpInternals.channel(connection));
+        return unsent(VertxHttpInternals.channel(connection));
     }
 
     private static long unsent(Channel channel) {
@@ -230,7 +230,7 @@ public class ConnectionTimeouts {
      * client.
      */
     private static void hangUp(HttpConnection connection) {
-        hangUp(HttpInternals.channel(connection));
+        hangUp(VertxHttpInternals.channel(connection));
     }
 
     static void hangUp(Channel channel) {
@@ -242,6 +242,6 @@ public class ConnectionTimeouts {
     }
 
     static boolean isOpen(HttpConnection connection) {
-        return HttpInternals.channel(connection).isActive();
+        return VertxHttpInternals.channel(connection).isActive();
     }
 }

@@ -4,7 +4,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
-import org.bolabaden.outrider.support.internals.HttpInternals;
+import org.bolabaden.outrider.support.internals.VertxHttpInternals;
 
 /**
  * Reads a whole request before it is handled. Quarkus has a worker read the body as it arrives, so eight requests that
@@ -40,7 +40,7 @@ public final class RequestBuffering {
             }
         });
         request.endHandler(end -> {
-            HttpInternals.setBody(context, body);
+            VertxHttpInternals.setBody(context, body);
             whole.run();
         });
         request.resume();

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
 import org.bolabaden.outrider.apply.certificates.CertificateRanking;
 import org.bolabaden.outrider.apply.certificates.CertificateStage;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
-import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
 import org.bolabaden.outrider.report.stages.QueryableStages;
 
@@ -73,7 +73,7 @@ public final class CertificatesJson {
 
     public static Listing of(QueryableStages stages, Instant now) {
         CertificateStage stage = stages.certificates();
-        Map<String, List<CertificateFacts>> byNode = new TreeMap<>();
+        Map<String, List<CertificateMetadata>> byNode = new TreeMap<>();
         stage.report().ifPresent(own -> {
             byNode.put(stages.settings().node().value(), own.held());
             stage.peers().stream()
@@ -97,8 +97,8 @@ public final class CertificatesJson {
     }
 
     static List<OfNames> sets(
-            Map<String, List<CertificateFacts>> byNode, List<CertificateOrderer.Order> orders, Instant now) {
-        Map<CertificateDomains, CertificateFacts> newest = CertificateRanking.of(
+            Map<String, List<CertificateMetadata>> byNode, List<CertificateOrderer.Order> orders, Instant now) {
+        Map<CertificateDomains, CertificateMetadata> newest = CertificateRanking.of(
                 byNode.values().stream().flatMap(List::stream).toList(), now);
         return Stream.concat(newest.keySet().stream(), orders.stream().map(CertificateOrderer.Order::names))
                 .distinct()
@@ -116,14 +116,14 @@ public final class CertificatesJson {
 
     private static OfNames set(
             CertificateDomains names,
-            Optional<CertificateFacts> newest,
+            Optional<CertificateMetadata> newest,
             Optional<CertificateOrderer.Order> order,
-            Map<String, List<CertificateFacts>> byNode,
+            Map<String, List<CertificateMetadata>> byNode,
             Instant now) {
         List<String> holders = byNode.entrySet().stream()
                 .filter(node -> node.getValue().stream()
                         .anyMatch(one ->
-                                newest.map(CertificateFacts::fingerprint).equals(Optional.of(one.fingerprint()))))
+                                newest.map(CertificateMetadata::fingerprint).equals(Optional.of(one.fingerprint()))))
                 .map(Map.Entry::getKey)
                 .toList();
         return new OfNames(

@@ -12,12 +12,12 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.ConfiguredService;
+import org.bolabaden.outrider.fleet.discovery.ServiceLabelComparison;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniRouteStatus;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.stages.QueryableStages;
-import org.bolabaden.outrider.support.observe.RuleRedactor;
+import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 
 /**
  * The routes that container labels give to the nodes' Traefik instances, as JSON. This is public API: change it only on
@@ -171,7 +171,7 @@ public final class DiscoveredJson {
                                         .map(one -> new Home(one.container(), one.label(), one.reason())),
                                 status.home().stream()
                                         .map(home ->
-                                                new Home(home.router(), RuleRedactor.of(home.rule()), home.reason())))
+                                                new Home(home.router(), TraefikRuleRedactor.of(home.rule()), home.reason())))
                         .distinct()
                         .toList(),
                 status.on() ? applications(stages) : List.of(),
@@ -188,7 +188,7 @@ public final class DiscoveredJson {
                 status.unserved().stream()
                         .map(one -> new Refused(
                                 one.requests().host().text(),
-                                RuleRedactor.of(one.requests().rule()),
+                                TraefikRuleRedactor.of(one.requests().rule()),
                                 one.requests().scheme().word(),
                                 one.node().value(),
                                 one.reason()))
@@ -229,7 +229,7 @@ public final class DiscoveredJson {
                 one.name().host(),
                 one.name().port(),
                 one.kind().name().toLowerCase(Locale.ROOT),
-                RuleRedactor.of(one.rule()),
+                TraefikRuleRedactor.of(one.rule()),
                 names(one.nodes()),
                 one.servedBy().map(NodeName::value),
                 one.reason());
@@ -246,7 +246,7 @@ public final class DiscoveredJson {
     }
 
     private static List<Written> written(QueryableStages stages) {
-        return ConfiguredService.of(
+        return ServiceLabelComparison.of(
                         stages.registry().running().registry(),
                         stages.discovery().view().told())
                 .stream()
@@ -264,7 +264,7 @@ public final class DiscoveredJson {
                 .map(route -> new Route(
                         service.name().value(),
                         route.router(),
-                        RuleRedactor.of(route.rule()),
+                        TraefikRuleRedactor.of(route.rule()),
                         route.guard() != GuardMiddlewareKind.NONE,
                         Optional.of(route.guard())
                                 .filter(guard -> guard != GuardMiddlewareKind.NONE)

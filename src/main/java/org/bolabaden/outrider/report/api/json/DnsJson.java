@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.dns.Change;
+import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
 import org.bolabaden.outrider.apply.dns.RecordSetPlan;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
@@ -98,7 +98,7 @@ public final class DnsJson {
                 plan.standing().word(),
                 plan.reason(),
                 set.wanted().map(InetAddress::getHostAddress),
-                plan.changes().stream().map(Change::words).toList(),
+                plan.changes().stream().map(ZoneChange::words).toList(),
                 set.observed().stream().map(DnsJson::observed).toList());
     }
 

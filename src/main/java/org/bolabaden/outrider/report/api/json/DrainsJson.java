@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.bolabaden.outrider.apply.haproxy.sessions.SessionCount;
+import org.bolabaden.outrider.apply.haproxy.sessions.BackendSessionCounter;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.health.drain.DrainId;
@@ -114,7 +114,7 @@ public final class DrainsJson {
         return drains(stages, Map.of());
     }
 
-    private static List<Drain> drains(QueryableStages stages, Map<BackendId, SessionCount.Busy> busy) {
+    private static List<Drain> drains(QueryableStages stages, Map<BackendId, BackendSessionCounter.Busy> busy) {
         return stages.drains().inForce().all().stream()
                 .map(drain -> drain(drain, stages, busy))
                 .toList();
@@ -123,12 +123,12 @@ public final class DrainsJson {
     public static Drain drain(
             org.bolabaden.outrider.health.drain.Drain drain,
             QueryableStages stages,
-            Map<BackendId, SessionCount.Busy> busy) {
-        Map<BackendId, SessionCount.Busy> servers = new TreeMap<>();
+            Map<BackendId, BackendSessionCounter.Busy> busy) {
+        Map<BackendId, BackendSessionCounter.Busy> servers = new TreeMap<>();
         List<BackendId> drained = drain.target().among(stages.drainable());
         drained.stream().filter(busy::containsKey).forEach(backend -> servers.put(backend, busy.get(backend)));
         // A node without backends has no sessions, although HAProxy says nothing of it.
-        Optional<Map<BackendId, SessionCount.Busy>> open =
+        Optional<Map<BackendId, BackendSessionCounter.Busy>> open =
                 Optional.of(servers).filter(known -> !known.isEmpty() || drained.isEmpty());
         Optional<ServiceMaintenanceNotice> closed = drain.closure().isPresent()
                         && drain.target() instanceof DrainTarget.OfService of
@@ -143,7 +143,7 @@ public final class DrainsJson {
                 drain.forced(),
                 drain.by().value(),
                 open.map(known -> known.values().stream()
-                        .mapToLong(SessionCount.Busy::sessions)
+                        .mapToLong(BackendSessionCounter.Busy::sessions)
                         .sum()),
                 open.map(known -> known.entrySet().stream()
                         .filter(server -> server.getValue().serving())

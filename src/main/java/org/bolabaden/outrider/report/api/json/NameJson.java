@@ -6,16 +6,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.frontdoor.DnsPresenceCheck;
 import org.bolabaden.outrider.report.stages.NodeStateWithVerdict;
 import org.bolabaden.outrider.report.stages.QueryableStages;
-import org.bolabaden.outrider.report.verdict.Destination;
+import org.bolabaden.outrider.report.verdict.TracedRequestTarget;
 import org.bolabaden.outrider.report.verdict.RequestPathTracer;
-import org.bolabaden.outrider.report.verdict.ServiceHosts;
+import org.bolabaden.outrider.report.verdict.ServiceHostNameIndex;
 import org.bolabaden.outrider.report.verdict.StepResult;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.names.HostName;
@@ -63,7 +63,7 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
         NodeStateWithVerdict judged = stages.verdict().judge();
         Optional<PassthroughService> passed = ServiceLookup.passed(asked, stages);
         if (passed.isPresent()) {
-            return of(passed.get().copies().name().host(), Optional.of(Destination.of(passed.get())), judged, stages);
+            return of(passed.get().copies().name().host(), Optional.of(TracedRequestTarget.of(passed.get())), judged, stages);
         }
         ServicePlan plan;
         try {
@@ -76,20 +76,20 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
             return new NameJson(typed, Optional.empty(), lookedUp(typed, steps, stages), steps.curl());
         }
         Optional<DiscoveredRoute> route = plan.service().route();
-        boolean isOneOfItsHosts = plan.service().section() == Section.HTTP
+        boolean isOneOfItsHosts = plan.service().section() == ServicesYamlSection.HTTP
                 && route.map(own -> own.host().covers(typed) && HostName.isValid(typed))
                         .orElseGet(() -> plan.service().hosts().stream().anyMatch(pattern -> pattern.takes(typed)));
         String host = (isOneOfItsHosts
                         ? Optional.of(typed)
                         : route.map(DiscoveredRoute::askedName)
-                                .or(() -> ServiceHosts.of(plan.service()).findFirst()))
+                                .or(() -> ServiceHostNameIndex.of(plan.service()).findFirst()))
                 .orElseThrow(() ->
                         new NotFoundException("the service " + plan.service().name() + " has no host name"));
-        return of(host, Optional.of(Destination.of(plan, judged.state())), judged, stages);
+        return of(host, Optional.of(TracedRequestTarget.of(plan, judged.state())), judged, stages);
     }
 
     private static NameJson of(
-            String host, Optional<Destination> to, NodeStateWithVerdict judged, QueryableStages stages)
+            String host, Optional<TracedRequestTarget> to, NodeStateWithVerdict judged, QueryableStages stages)
             throws InterruptedException {
         RequestPathTracer steps = new RequestPathTracer(judged.state(), judged.overview(), host, to);
         return new NameJson(

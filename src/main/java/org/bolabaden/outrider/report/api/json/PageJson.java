@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.HostClaim;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.HostPathRoute;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
@@ -30,7 +30,7 @@ import org.bolabaden.outrider.report.history.Uptime;
 import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.bolabaden.outrider.support.observe.Traffic;
 import org.bolabaden.outrider.support.observe.Version;
 
@@ -136,7 +136,7 @@ public final class PageJson {
                 health,
                 stages.proxies(),
                 EventSilences.planned(stages.services(), stages.drains().inForce(), Instant.now()),
-                CopyDetails.of(stages),
+                BackendTrafficDetails.of(stages),
                 latency);
         return new Page(
                 stages.settings().node().value(),
@@ -163,7 +163,7 @@ public final class PageJson {
             Map<BackendId, BackendHealth> health,
             EffectiveBackends proxies,
             EventSilences planned,
-            CopyDetails.Source details,
+            BackendTrafficDetails.Source details,
             boolean latency) {
         List<Row> of(Plan plan, Predicate<Service> asked) {
             return Stream.concat(
@@ -217,7 +217,7 @@ public final class PageJson {
                     service.route().map(any -> true),
                     service.route()
                             .map(DiscoveredRoute::host)
-                            .filter(ClaimedHost::isPattern)
+                            .filter(HostNameOrWildcard::isPattern)
                             .map(host -> service.name().value().replace(host.sample(), host.text())));
         }
 
@@ -233,14 +233,14 @@ public final class PageJson {
             boolean secure =
                     settings.traefik().httpsEntryPoint().isPresent() || CertificatePaths.haproxyEndsTls(settings);
             return service.hosts().stream()
-                    .filter(host -> service.section() == Section.HTTP
+                    .filter(host -> service.section() == ServicesYamlSection.HTTP
                             && !host.isWild()
                             && host.text().contains("."))
                     .findFirst()
                     .map(host -> (secure ? "https://" : "http://")
                             + host.text()
                             + service.site().reach().paths().stream()
-                                    .map(HostClaim::stem)
+                                    .map(HostPathRoute::stem)
                                     .findFirst()
                                     .orElse("/"));
         }
@@ -249,7 +249,7 @@ public final class PageJson {
             BackendId id = server.backend().id();
             Optional<BackendHealth> checked = Optional.ofNullable(health.get(id));
             Optional<BackendVerdict> verdict = checked.map(BackendHealth::verdict);
-            CopyDetails copy = details.of(server.backend(), served.serving(server));
+            BackendTrafficDetails copy = details.of(server.backend(), served.serving(server));
             return new Cell(
                     server.backend().id().endpoint().toString(),
                     server.backend().node().value(),

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReplicas;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.ServerPlan;
@@ -16,7 +16,7 @@ final class PassthroughServiceJson {
 
     private PassthroughServiceJson() {}
 
-    static ServiceJson.Service of(PassthroughService passed, CopyDetails.Source details) {
+    static ServiceJson.Service of(PassthroughService passed, BackendTrafficDetails.Source details) {
         Service service = passed.service();
         List<ServiceJson.Backend> backends = passed.byBackend().entrySet().stream()
                 .map(one -> backend(
@@ -47,7 +47,7 @@ final class PassthroughServiceJson {
     }
 
     /** Returns the copies as the status page shows them. */
-    static List<PageJson.Cell> cells(PassthroughService passed, CopyDetails.Source details) {
+    static List<PageJson.Cell> cells(PassthroughService passed, BackendTrafficDetails.Source details) {
         return passed.byBackend().entrySet().stream()
                 .map(one -> cell(
                         one.getKey(),
@@ -56,7 +56,7 @@ final class PassthroughServiceJson {
                 .toList();
     }
 
-    private static PageJson.Cell cell(Backend backend, PassthroughCopies.Copy copy, CopyDetails details) {
+    private static PageJson.Cell cell(Backend backend, PassthroughReplicas.Copy copy, BackendTrafficDetails details) {
         return new PageJson.Cell(
                 backend.id().endpoint().toString(),
                 backend.node().value(),
@@ -76,7 +76,7 @@ final class PassthroughServiceJson {
                 details.failing());
     }
 
-    private static ServiceJson.Backend backend(Backend backend, PassthroughCopies.Copy copy, CopyDetails details) {
+    private static ServiceJson.Backend backend(Backend backend, PassthroughReplicas.Copy copy, BackendTrafficDetails details) {
         boolean up = copy.status() == BackendVerdict.Status.UP;
         int weight = backend.weight().value();
         return new ServiceJson.Backend(
@@ -109,14 +109,14 @@ final class PassthroughServiceJson {
                 details.failing());
     }
 
-    private static ServerPlan.Admin admin(PassthroughCopies.Copy copy) {
+    private static ServerPlan.Admin admin(PassthroughReplicas.Copy copy) {
         if (copy.drained()) {
             return ServerPlan.Admin.DRAIN;
         }
         return copy.status() == BackendVerdict.Status.UP ? ServerPlan.Admin.READY : ServerPlan.Admin.MAINT;
     }
 
-    private static String planReason(PassthroughCopies.Copy copy, boolean local) {
+    private static String planReason(PassthroughReplicas.Copy copy, boolean local) {
         if (copy.chosen() && copy.status() == BackendVerdict.Status.DOWN) {
             return "this node's connections still go to this copy, but " + copy.why();
         }

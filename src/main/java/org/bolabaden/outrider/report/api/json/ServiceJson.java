@@ -18,7 +18,7 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.EffectiveBackends;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.history.HistoryStage;
+import org.bolabaden.outrider.report.history.HistoryRecordingStage;
 import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.support.observe.Traffic;
 
@@ -180,7 +180,7 @@ public final class ServiceJson {
         EffectiveBackends proxies = stages.proxies();
         var all = stages.plan();
         ContainerAccessFactory accesses = new ContainerAccessFactory(stages);
-        CopyDetails.Source details = CopyDetails.of(stages);
+        BackendTrafficDetails.Source details = BackendTrafficDetails.of(stages);
         return Stream.concat(
                         all.services().values().stream()
                                 .map(plan -> service(plan, health, proxies, stages, accesses, details)),
@@ -191,7 +191,7 @@ public final class ServiceJson {
 
     /** Returns the service with this name, or the one that serves this host and path. */
     public static Service service(String name, QueryableStages stages) {
-        CopyDetails.Source details = CopyDetails.of(stages);
+        BackendTrafficDetails.Source details = BackendTrafficDetails.of(stages);
         return ServiceLookup.passed(name, stages)
                 .map(passed -> PassthroughServiceJson.of(passed, details))
                 .orElseGet(() -> service(
@@ -209,7 +209,7 @@ public final class ServiceJson {
             EffectiveBackends proxies,
             QueryableStages stages,
             ContainerAccessFactory accesses,
-            CopyDetails.Source details) {
+            BackendTrafficDetails.Source details) {
         return service(
                 plan,
                 health,
@@ -232,9 +232,9 @@ public final class ServiceJson {
             Map<BackendId, BackendHealth> health,
             EffectiveBackends.Served served,
             Optional<PrimaryStatus> primary,
-            Optional<HistoryStage> history,
+            Optional<HistoryRecordingStage> history,
             Optional<ContainerAccess> fromContainers,
-            CopyDetails.Source details) {
+            BackendTrafficDetails.Source details) {
         var service = plan.service();
         List<Backend> backends = plan.servers().stream()
                 .map(server -> backend(
@@ -269,8 +269,8 @@ public final class ServiceJson {
             ServerPlan server,
             EffectiveBackends.Served served,
             Optional<BackendHealth> known,
-            Optional<HistoryStage> history,
-            CopyDetails details) {
+            Optional<HistoryRecordingStage> history,
+            BackendTrafficDetails details) {
         var backend = server.backend();
         BackendHealth health = known.orElseGet(() -> BackendHealth.unverified(Instant.now()));
         BackendVerdict verdict = health.verdict();

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
-import org.bolabaden.outrider.health.drain.TargetParser;
+import org.bolabaden.outrider.health.drain.DrainTargetParser;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.stages.QueryableStages;
@@ -34,7 +34,7 @@ final class ServiceLookup {
                     case RequestDestination.OtherRouter router -> throw notServed(asked, router, stages);
                 }))
                 .orElseThrow(() -> new NotFoundException(
-                        TargetParser.noService(asked, stages.services()) + refusals(asked, stages)));
+                        DrainTargetParser.noService(asked, stages.services()) + refusals(asked, stages)));
     }
 
     /** Returns the passed name that the caller means, unless a service has that name. */
@@ -71,7 +71,7 @@ final class ServiceLookup {
         return new NotFoundException(
                 asked.contains("/")
                         ? "no service gets this request: it " + router.told()
-                        : TargetParser.noService(asked, stages.services()) + "; a request for that host "
+                        : DrainTargetParser.noService(asked, stages.services()) + "; a request for that host "
                                 + router.told());
     }
 }

@@ -16,12 +16,12 @@ final class AppriseResponse {
 
     private AppriseResponse() {}
 
-    static Outcome judge(Outcome http) {
-        if (http.equals(new Outcome.Delivered("HTTP 204"))) {
-            return Outcome.Failed.refused("Apprise has no URLs under this key: add them there, or correct url");
+    static DeliveryOutcome judge(DeliveryOutcome http) {
+        if (http.equals(new DeliveryOutcome.Delivered("HTTP 204"))) {
+            return DeliveryOutcome.Failed.refused("Apprise has no URLs under this key: add them there, or correct url");
         }
         return http.words().startsWith("HTTP 424") && SENT.matcher(http.words()).find()
-                ? new Outcome.PartlyDelivered(
+                ? new DeliveryOutcome.PartlyDelivered(
                         "Apprise reached only some of its targets (HTTP 424): Apprise's log names those that failed")
                 : http;
     }

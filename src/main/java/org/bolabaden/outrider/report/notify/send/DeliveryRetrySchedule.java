@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.time.Backoff;
  * @param failures how many attempts in a row have failed
  * @param at when the last of them ended
  */
-record DeliveryRetrySchedule(int failures, Outcome.Failed last, Instant at) {
+record DeliveryRetrySchedule(int failures, DeliveryOutcome.Failed last, Instant at) {
     private static final Backoff SOON = new Backoff(Duration.ofSeconds(2), Duration.ofMinutes(5));
     private static final Backoff REFUSED = new Backoff(Duration.ofSeconds(15), Duration.ofMinutes(5));
     private static final Backoff OVER_QUOTA = new Backoff(Duration.ofSeconds(15), Duration.ofMinutes(15));
@@ -44,7 +44,7 @@ record DeliveryRetrySchedule(int failures, Outcome.Failed last, Instant at) {
     /** Returns false if the receiver has only asked once for a moment's pause, as chat services do in ordinary use. */
     boolean isFault() {
         return failures > 1
-                || last.failure() != Outcome.Failure.LIMITED
+                || last.failure() != DeliveryOutcome.Failure.LIMITED
                 || last.retryAfter()
                         .filter(asked -> asked.compareTo(A_MOMENT) <= 0)
                         .isEmpty();

@@ -31,7 +31,7 @@ final class HttpPost {
     }
 
     /** Sends the request. The future fails if no response comes. */
-    Future<Outcome> send(ChannelRequest asked, Optional<Path> ca) {
+    Future<DeliveryOutcome> send(MessagingServiceRequest asked, Optional<Path> ca) {
         RequestOptions request = VertxHttpClient.request(asked.method(), asked.url())
                 .putHeader("Content-Type", "application/json; charset=utf-8");
         asked.headers().forEach(request::putHeader);
@@ -39,32 +39,32 @@ final class HttpPost {
         return http.send(request, asked.body(), tls).map(HttpPost::judge);
     }
 
-    static Outcome judge(VertxHttpClient.Answer answer) {
+    static DeliveryOutcome judge(VertxHttpClient.Answer answer) {
         String words = "HTTP " + answer.status() + told(answer.body());
         if (answer.status() >= 200 && answer.status() < 300) {
-            return new Outcome.Delivered(words);
+            return new DeliveryOutcome.Delivered(words);
         }
         if (answer.status() >= 300 && answer.status() < 400) {
-            return Outcome.Failed.refused(words + "; redirects are not followed, so configure the final URL");
+            return DeliveryOutcome.Failed.refused(words + "; redirects are not followed, so configure the final URL");
         }
-        return new Outcome.Failed(words, pause(answer), failure(answer.status()));
+        return new DeliveryOutcome.Failed(words, pause(answer), failure(answer.status()));
     }
 
-    private static Outcome.Failure failure(int status) {
+    private static DeliveryOutcome.Failure failure(int status) {
         if (status == TOO_MANY) {
-            return Outcome.Failure.LIMITED;
+            return DeliveryOutcome.Failure.LIMITED;
         }
-        return status >= 500 || status == TARGETS_FAILED ? Outcome.Failure.SERVER_ERROR : Outcome.Failure.REFUSED;
+        return status >= 500 || status == TARGETS_FAILED ? DeliveryOutcome.Failure.SERVER_ERROR : DeliveryOutcome.Failure.REFUSED;
     }
 
     /** Returns a failure in place of a 2xx that no messaging service gives for a message that it has taken. */
-    static Outcome ofMessagingService(Outcome outcome) {
+    static DeliveryOutcome ofMessagingService(DeliveryOutcome outcome) {
         if (WEB_PAGE.matcher(outcome.words()).lookingAt()) {
-            return Outcome.Failed.refused(
+            return DeliveryOutcome.Failed.refused(
                     "the response is a web page, not the receiver's API: correct the URL, or exempt Outrider from"
                             + " the authentication in front of it");
         }
-        return NOT_OK.matcher(outcome.words()).lookingAt() ? Outcome.Failed.refused(outcome.words()) : outcome;
+        return NOT_OK.matcher(outcome.words()).lookingAt() ? DeliveryOutcome.Failed.refused(outcome.words()) : outcome;
     }
 
     private static String told(String body) {

@@ -50,18 +50,18 @@ public final class MessageSender {
      *
      * @throws InterruptedException when the thread is asked to stop
      */
-    public Outcome deliver(Message message, NotificationReceiver receiver) throws InterruptedException {
-        return deliver(Delivery.first(message), receiver);
+    public DeliveryOutcome deliver(Message message, NotificationReceiver receiver) throws InterruptedException {
+        return deliver(IdempotentMessage.first(message), receiver);
     }
 
-    Outcome deliver(Delivery delivery, NotificationReceiver receiver) throws InterruptedException {
-        SecretFiles secrets = new SecretFiles();
+    DeliveryOutcome deliver(IdempotentMessage delivery, NotificationReceiver receiver) throws InterruptedException {
+        ReceiverSecretReader secrets = new ReceiverSecretReader();
         Duration within = receiver.target() instanceof Email ? MAIL_DEADLINE : HTTP_DEADLINE;
         return switch (attempt(delivery, receiver, secrets, within)) {
-            case Outcome.Delivered taken -> new Outcome.Delivered(told(taken.words(), secrets));
-            case Outcome.PartlyDelivered partly -> partly;
-            case Outcome.Failed failed ->
-                new Outcome.Failed(
+            case DeliveryOutcome.Delivered taken -> new DeliveryOutcome.Delivered(told(taken.words(), secrets));
+            case DeliveryOutcome.PartlyDelivered partly -> partly;
+            case DeliveryOutcome.Failed failed ->
+                new DeliveryOutcome.Failed(
                         told(failed.words(), secrets) + remedy(failed.words()), failed.retryAfter(), failed.failure());
         };
     }
@@ -82,7 +82,7 @@ public final class MessageSender {
     /**
      * Removes secrets from a receiver's answer and then shortens it. In the other order, part of a secret could remain.
      */
-    static String told(String words, SecretFiles secrets) {
+    static String told(String words, ReceiverSecretReader secrets) {
         String clean = secrets.without(words);
         // A receiver's HTTP response also has everything hidden that looks like a secret. Other text is Outrider's own,
         // and that filter could hide a file name in it.
@@ -90,31 +90,31 @@ public final class MessageSender {
                 clean.startsWith("HTTP ") ? ProgramOutputRedactor.ofAny().shown(clean) : clean, LONGEST_TOLD);
     }
 
-    private Outcome attempt(Delivery delivery, NotificationReceiver receiver, SecretFiles secrets, Duration within)
+    private DeliveryOutcome attempt(IdempotentMessage delivery, NotificationReceiver receiver, ReceiverSecretReader secrets, Duration within)
             throws InterruptedException {
         try {
-            Outcome outcome = VertxHttpClient.await(send(delivery, receiver, secrets), within);
+            DeliveryOutcome outcome = VertxHttpClient.await(send(delivery, receiver, secrets), within);
             return receiver.target() instanceof Webhook ? outcome : HttpPost.ofMessagingService(outcome);
         } catch (IOException failed) {
-            return Outcome.Failed.because(VertxHttpClient.words(failed));
+            return DeliveryOutcome.Failed.because(VertxHttpClient.words(failed));
         } catch (IllegalArgumentException impossible) {
-            return Outcome.Failed.because("cannot be sent: " + VertxHttpClient.words(impossible));
+            return DeliveryOutcome.Failed.because("cannot be sent: " + VertxHttpClient.words(impossible));
         }
     }
 
-    private Future<Outcome> send(Delivery delivery, NotificationReceiver receiver, SecretFiles secrets)
+    private Future<DeliveryOutcome> send(IdempotentMessage delivery, NotificationReceiver receiver, ReceiverSecretReader secrets)
             throws IOException {
         Message message = delivery.message();
         return switch (receiver.target()) {
             case Webhook hook -> webhook(message, receiver, hook, secrets);
             case Ntfy ntfy -> ntfy(message, receiver, ntfy, secrets);
             case Discord discord ->
-                http.send(ChannelRequest.toDiscord(message, secrets.url(discord.url())), receiver.ca());
+                http.send(MessagingServiceRequest.toDiscord(message, secrets.url(discord.url())), receiver.ca());
             case Slack slack ->
                 http.send(
-                        ChannelRequest.post(secrets.url(slack.url()), Map.of(), SlackBody.of(message)), receiver.ca());
+                        MessagingServiceRequest.post(secrets.url(slack.url()), Map.of(), SlackBody.of(message)), receiver.ca());
             case NotificationReceiver.Channel channel ->
-                http.send(ChannelRequest.of(delivery, channel, receiver.pace(), secrets), receiver.ca())
+                http.send(MessagingServiceRequest.of(delivery, channel, receiver.pace(), secrets), receiver.ca())
                         .map(outcome -> channel.service() == NotificationReceiver.Messenger.APPRISE
                                 ? AppriseResponse.judge(outcome)
                                 : outcome);
@@ -122,7 +122,7 @@ public final class MessageSender {
         };
     }
 
-    private Future<Outcome> webhook(Message message, NotificationReceiver receiver, Webhook hook, SecretFiles secrets)
+    private Future<DeliveryOutcome> webhook(Message message, NotificationReceiver receiver, Webhook hook, ReceiverSecretReader secrets)
             throws IOException {
         String body = WebhookBody.of(message);
         Map<String, String> headers = new LinkedHashMap<>();
@@ -136,13 +136,13 @@ public final class MessageSender {
             String key = secrets.secret(hook.signatureFile().get());
             headers.put("X-Outrider-Signature", WebhookBody.signature(body, key));
         }
-        return http.send(ChannelRequest.post(secrets.url(hook.url()), headers, body), receiver.ca());
+        return http.send(MessagingServiceRequest.post(secrets.url(hook.url()), headers, body), receiver.ca());
     }
 
     /**
      * Publishes to ntfy. The topic is the last segment of the URL's path, and the JSON is posted to the path above it.
      */
-    private Future<Outcome> ntfy(Message message, NotificationReceiver receiver, Ntfy ntfy, SecretFiles secrets)
+    private Future<DeliveryOutcome> ntfy(Message message, NotificationReceiver receiver, Ntfy ntfy, ReceiverSecretReader secrets)
             throws IOException {
         URI url = secrets.url(ntfy.url());
         String path = url.getPath() == null ? "" : url.getPath();
@@ -150,7 +150,7 @@ public final class MessageSender {
         String topic = path.substring(slash + 1);
         if (topic.isEmpty()) {
             return Future.succeededFuture(
-                    Outcome.Failed.because("the URL has no topic, expected one such as https://ntfy.sh/TOPIC"));
+                    DeliveryOutcome.Failed.because("the URL has no topic, expected one such as https://ntfy.sh/TOPIC"));
         }
         Map<String, String> headers = ntfy.tokenFile().isPresent()
                 ? Map.of(
@@ -158,6 +158,6 @@ public final class MessageSender {
                         "Bearer " + secrets.secret(ntfy.tokenFile().get()))
                 : Map.of();
         URI publish = url.resolve(path.substring(0, slash + 1));
-        return http.send(ChannelRequest.post(publish, headers, NtfyBody.of(message, ntfy, topic)), receiver.ca());
+        return http.send(MessagingServiceRequest.post(publish, headers, NtfyBody.of(message, ntfy, topic)), receiver.ca());
     }
 }

@@ -15,20 +15,20 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
-import org.bolabaden.outrider.fleet.peers.ReceiverReport;
+import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.report.notify.Alarms;
+import org.bolabaden.outrider.report.notify.ActiveAlarms;
 import org.bolabaden.outrider.report.notify.NotificationTracker;
 import org.bolabaden.outrider.report.verdict.LatestVerdict;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseSource;
+import org.bolabaden.outrider.support.cause.FaultCauseProvider;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
 
 /** The stage that notifies all receivers. It follows the verdict, the event log, and the settings as they change. */
-public final class NotificationStage implements Stage, CauseSource {
+public final class NotificationStage implements Stage, FaultCauseProvider {
     private final String node;
     private final MessageSender sender;
     private final InstantSource clock;
@@ -60,13 +60,13 @@ public final class NotificationStage implements Stage, CauseSource {
         verdict.follow(_ -> receiverWorkers.values().forEach(ReceiverWorker::verdictChanged));
     }
 
-    private Optional<Alarms> alarms() {
+    private Optional<ActiveAlarms> alarms() {
         Set<String> muted = plan.get().services().values().stream()
                 .filter(service -> service.allMuted().isPresent())
                 .map(service -> service.service().name().value())
                 .collect(Collectors.toSet());
         return verdict.get()
-                .map(overview -> new Alarms(
+                .map(overview -> new ActiveAlarms(
                         overview,
                         muted::contains,
                         PlannedRouting.of(plan.get()).gone().crashed()));
@@ -78,7 +78,7 @@ public final class NotificationStage implements Stage, CauseSource {
     }
 
     /** Returns what the peers are told about the receivers. */
-    public List<ReceiverReport> reports() {
+    public List<AlertDeliveryReport> reports() {
         return receiverWorkers.values().stream()
                 .flatMap(worker -> worker.report().stream())
                 .toList();

@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
-import org.bolabaden.outrider.fleet.peers.ReceiverReport;
-import org.bolabaden.outrider.report.notify.Alarms;
+import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
+import org.bolabaden.outrider.report.notify.ActiveAlarms;
 import org.bolabaden.outrider.report.notify.Message;
 import org.bolabaden.outrider.report.notify.NotificationTracker;
 import org.bolabaden.outrider.report.notify.ReceiverRules;
@@ -47,22 +47,22 @@ final class ReceiverWorker implements AutoCloseable {
     private final InstantSource clock;
     private final EventSink events;
     private final DeliveryCounts counts;
-    private final Supplier<Optional<Alarms>> alarms;
+    private final Supplier<Optional<ActiveAlarms>> alarms;
     private final NotificationTracker tracker;
     private final BlockingQueue<RecordedEvent> queue = new ArrayBlockingQueue<>(QUEUE);
     private final AtomicLong overflowed = new AtomicLong();
     private final AtomicReference<@Nullable Predicate<NotificationTracker.Listed>> listed = new AtomicReference<>();
     private final AtomicReference<@Nullable List<Cause>> inherited = new AtomicReference<>();
     private final PeriodicWorker worker;
-    private final ReceiverFault fault;
+    private final DeliveryFailureReporter fault;
     private final Supplier<PeerDeliverySync> link;
     private final SenderStagger sendingTurn;
-    private final ReceiverIdentity identity = new ReceiverIdentity();
-    private volatile Optional<ReceiverReport> report = Optional.empty();
+    private final ReceiverFingerprint identity = new ReceiverFingerprint();
+    private volatile Optional<AlertDeliveryReport> report = Optional.empty();
     private volatile NotificationReceiver receiver;
     // This field and the following ones are used only by the worker's thread.
     private NotificationReceiver followed;
-    private Optional<Delivery> undelivered = Optional.empty();
+    private Optional<IdempotentMessage> undelivered = Optional.empty();
     private Optional<DeliveryRetrySchedule> retries = Optional.empty();
 
     ReceiverWorker(
@@ -72,7 +72,7 @@ final class ReceiverWorker implements AutoCloseable {
             InstantSource clock,
             EventSink events,
             DeliveryCounts counts,
-            Supplier<Optional<Alarms>> alarms,
+            Supplier<Optional<ActiveAlarms>> alarms,
             Supplier<PeerDeliverySync> link) {
         this.link = link;
         this.alarms = alarms;
@@ -82,7 +82,7 @@ final class ReceiverWorker implements AutoCloseable {
         this.clock = clock;
         this.events = events;
         this.counts = counts;
-        this.fault = new ReceiverFault(receiver.name(), events);
+        this.fault = new DeliveryFailureReporter(receiver.name(), events);
         this.sendingTurn = new SenderStagger(node);
         this.tracker = new NotificationTracker(node, ReceiverRules.of(receiver), clock.instant());
         this.worker = new PeriodicWorker(
@@ -103,7 +103,7 @@ final class ReceiverWorker implements AutoCloseable {
     }
 
     /** Returns what the peers are told; empty for a receiver that hears from every node. */
-    Optional<ReceiverReport> report() {
+    Optional<AlertDeliveryReport> report() {
         return report;
     }
 
@@ -146,10 +146,10 @@ final class ReceiverWorker implements AutoCloseable {
         Instant now = clock.instant();
         Optional<Instant> judgeAgain = alarms.get().flatMap(present -> tracker.judged(present, now));
         Optional<String> place = identity.of(followed.target());
-        if (!place.equals(report.map(ReceiverReport::receiver))) {
+        if (!place.equals(report.map(AlertDeliveryReport::receiver))) {
             tracker.moved();
         }
-        Map<String, ReceiverReport> peers =
+        Map<String, AlertDeliveryReport> peers =
                 place.map(link.get().peers().get()::reportsOn).orElse(Map.of());
         tracker.compare(peers.values(), now);
         if (retries.filter(last -> !last.at().plus(UNTIL_A_TRIAL).isAfter(now)).isPresent()) {
@@ -159,7 +159,7 @@ final class ReceiverWorker implements AutoCloseable {
             send(now);
             sendingTurn.end();
         }
-        publish(place.map(id -> new ReceiverReport(id, sendingTurn.ticket(), tracker.delivered(now))));
+        publish(place.map(id -> new AlertDeliveryReport(id, sendingTurn.ticket(), tracker.delivered(now))));
         return sendingTurn.isAnnounced() && !peers.isEmpty()
                 ? WHILE_ANNOUNCED
                 : sleep(judgeAgain, place.isPresent() && !tracker.isIdle() ? WHILE_OPEN : LONGEST_SLEEP);
@@ -174,7 +174,7 @@ final class ReceiverWorker implements AutoCloseable {
                 .orElse(longest);
     }
 
-    private void publish(Optional<ReceiverReport> present) {
+    private void publish(Optional<AlertDeliveryReport> present) {
         if (!present.equals(report)) {
             report = present;
             link.get().changed().run();
@@ -222,19 +222,19 @@ final class ReceiverWorker implements AutoCloseable {
         if (message.items().isEmpty() && message.missed() == 0) {
             return;
         }
-        Delivery delivery = undelivered.map(last -> last.retry(message)).orElseGet(() -> Delivery.first(message));
+        IdempotentMessage delivery = undelivered.map(last -> last.retry(message)).orElseGet(() -> IdempotentMessage.first(message));
         switch (sender.deliver(delivery, followed)) {
-            case Outcome.Delivered taken -> {
+            case DeliveryOutcome.Delivered taken -> {
                 markDelivered(message);
                 counts.delivered(receiver.name());
                 fault.ends(clock.instant());
             }
-            case Outcome.PartlyDelivered partly -> {
+            case DeliveryOutcome.PartlyDelivered partly -> {
                 markDelivered(message);
                 counts.failed(receiver.name());
                 fault.begins(partly.words() + "; the message is not sent again", now);
             }
-            case Outcome.Failed failed -> {
+            case DeliveryOutcome.Failed failed -> {
                 undelivered = Optional.of(delivery);
                 counts.failed(receiver.name());
                 DeliveryRetrySchedule next = new DeliveryRetrySchedule(

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.report.notify.MailText;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.secret.LoginCredentials;
-import org.bolabaden.outrider.support.tls.HostnameVerification;
+import org.bolabaden.outrider.support.tls.ExpectedHostnameVerification;
 import org.bolabaden.outrider.support.tls.SystemTrustManager;
 
 /** Sends one mail in a session of its own. */
@@ -40,7 +40,7 @@ final class SmtpSender {
      * @param node this node's name, for the SMTP greeting
      * @throws IOException when the password cannot be read
      */
-    Future<Outcome> send(Email how, Optional<Path> ca, MailText text, String node, SecretFiles secrets)
+    Future<DeliveryOutcome> send(Email how, Optional<Path> ca, MailText text, String node, ReceiverSecretReader secrets)
             throws IOException {
         MailConfig config = config(how, ca, node, secrets);
         MailMessage mail = new MailMessage()
@@ -51,15 +51,15 @@ final class SmtpSender {
                 .addHeader("Auto-Submitted", "auto-generated");
         return names.answering(vertx, how.server(), deadline)
                 .compose(address -> send(mail, config.setHostname(HostResolver.text(address))))
-                .<Outcome>map(sent -> new Outcome.Delivered(
+                .<DeliveryOutcome>map(sent -> new DeliveryOutcome.Delivered(
                         "accepted by " + how.server() + " for " + String.join(", ", sent.getRecipients())))
                 .recover(SmtpSender::refusal)
                 .timeout(deadline.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private static Future<Outcome> refusal(Throwable failed) {
+    private static Future<DeliveryOutcome> refusal(Throwable failed) {
         return failed instanceof SMTPException
-                ? Future.succeededFuture(Outcome.Failed.refused(VertxHttpClient.words(failed)))
+                ? Future.succeededFuture(DeliveryOutcome.Failed.refused(VertxHttpClient.words(failed)))
                 : Future.failedFuture(failed);
     }
 
@@ -71,7 +71,7 @@ final class SmtpSender {
                 .onComplete(done -> client.close());
     }
 
-    private static MailConfig config(Email how, Optional<Path> ca, String node, SecretFiles secrets)
+    private static MailConfig config(Email how, Optional<Path> ca, String node, ReceiverSecretReader secrets)
             throws IOException {
         MailConfig config = new MailConfig()
                 .setPort(how.server().port())
@@ -89,7 +89,7 @@ final class SmtpSender {
             case NONE -> config.setStarttls(StartTLSOptions.DISABLED);
         }
         config.setHostnameVerificationAlgorithm("HTTPS")
-                .setSslEngineOptions(new HostnameVerification(how.server().host()));
+                .setSslEngineOptions(new ExpectedHostnameVerification(how.server().host()));
         if (how.login().isPresent()) {
             LoginCredentials login = how.login().get();
             config.setUsername(login.user().orElseThrow()).setPassword(secrets.secret(login.passwordFile()));

@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.traefik.AcmeOrderRouters;
-import org.bolabaden.outrider.fleet.traefik.ChallengePath;
-import org.bolabaden.outrider.fleet.traefik.ChallengeRouters;
+import org.bolabaden.outrider.fleet.traefik.AcmeOrderChallengeRouters;
+import org.bolabaden.outrider.fleet.traefik.AcmeChallengeReachability;
+import org.bolabaden.outrider.fleet.traefik.AcmeChallengeRelayRouters;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
-import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.process.FreePorts;
@@ -70,7 +70,7 @@ class ChallengeThroughTraefikTest {
                         "Host: " + HOST,
                         url)
                 .said();
-        return path.startsWith(ChallengeRouters.PATH) ? said.strip() : said.replaceFirst("(?s)^\\D*", "");
+        return path.startsWith(AcmeChallengeRelayRouters.PATH) ? said.strip() : said.replaceFirst("(?s)^\\D*", "");
     }
 
     private static List<String> visits(TraefikProcess traefik) {
@@ -80,13 +80,13 @@ class ChallengeThroughTraefikTest {
     }
 
     private static TraefikConfig running(TraefikProcess traefik) {
-        return ApiAdapter.read(
+        return ApiConfigParser.read(
                 list(traefik, "entrypoints"),
-                new ApiAdapter.Lists(
+                new ApiConfigParser.Lists(
                         list(traefik, "http/routers"),
                         list(traefik, "http/services"),
                         list(traefik, "http/middlewares")),
-                ApiAdapter.Lists.EMPTY,
+                ApiConfigParser.Lists.EMPTY,
                 Optional.of(false));
     }
 
@@ -99,7 +99,7 @@ class ChallengeThroughTraefikTest {
     void theChallengeIsAnsweredAndVisitorsNoticeNothing(String web, String secure, String file) throws Exception {
         Vertx vertx = Vertx.vertx();
         Endpoint at = new Endpoint("127.0.0.1", FreePorts.next());
-        try (ChallengeListener listener = new ChallengeListener(vertx);
+        try (Http01ChallengeServer listener = new Http01ChallengeServer(vertx);
                 TraefikProcess traefik = TraefikProcess.traefik()
                         .oftenChanged()
                         .entryPoint("websecure")
@@ -114,16 +114,16 @@ class ChallengeThroughTraefikTest {
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> !visits(traefik).getFirst().startsWith("404"));
             List<String> before = visits(traefik);
-            ChallengePath path = new ChallengePath(NodeSettings.Traefik.DEFAULT, running(traefik), false);
+            AcmeChallengeReachability path = new AcmeChallengeReachability(NodeSettings.Traefik.DEFAULT, running(traefik), false);
             listener.answerFor(Map.of(HOST, "account"), path);
             listener.listen(at);
 
             StartedFiles.WRITER.keep(
                     List.of(traefik.provided().resolve("outrider.yaml")),
-                    new AcmeOrderRouters(path, List.of(HOST), at, false, List.of()));
+                    new AcmeOrderChallengeRouters(path, List.of(HOST), at, false, List.of()));
 
             await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThat(curl(traefik, "GET", ChallengeRouters.PATH + TOKEN))
+                    .untilAsserted(() -> assertThat(curl(traefik, "GET", AcmeChallengeRelayRouters.PATH + TOKEN))
                             .isEqualTo(TOKEN + ".account 200"));
             assertThat(visits(traefik)).isEqualTo(before);
         } finally {
@@ -144,8 +144,8 @@ class ChallengeThroughTraefikTest {
     void aChallengeGoesRoundTheLoginOfTheEntryPointAndNoVisitorDoes() throws Exception {
         Vertx vertx = Vertx.vertx();
         Endpoint at = new Endpoint("127.0.0.1", FreePorts.next());
-        String challenge = ChallengeRouters.PATH + TOKEN;
-        try (ChallengeListener listener = new ChallengeListener(vertx);
+        String challenge = AcmeChallengeRelayRouters.PATH + TOKEN;
+        try (Http01ChallengeServer listener = new Http01ChallengeServer(vertx);
                 TraefikProcess traefik = TraefikProcess.traefik()
                         .oftenChanged()
                         .entryPoint("websecure")
@@ -157,12 +157,12 @@ class ChallengeThroughTraefikTest {
                                 """)
                         .start()) {
             traefik.awaitRouter("shop");
-            ChallengePath path = new ChallengePath(NodeSettings.Traefik.DEFAULT, running(traefik), false);
+            AcmeChallengeReachability path = new AcmeChallengeReachability(NodeSettings.Traefik.DEFAULT, running(traefik), false);
             List<Path> rendered = List.of(traefik.provided().resolve("outrider.yaml"));
             listener.answerFor(Map.of(HOST, "account"), path);
             listener.listen(at);
 
-            StartedFiles.WRITER.keep(rendered, new AcmeOrderRouters(path, List.of(HOST), at, true, List.of(NODE)));
+            StartedFiles.WRITER.keep(rendered, new AcmeOrderChallengeRouters(path, List.of(HOST), at, true, List.of(NODE)));
 
             await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(
@@ -172,7 +172,7 @@ class ChallengeThroughTraefikTest {
             assertThat(from(NODE, traefik, "/cart")).endsWith("401");
             assertThat(from(NODE, traefik, "/cart", "-u", "ada:password")).endsWith("418");
 
-            StartedFiles.WRITER.keep(rendered, new AcmeOrderRouters(path, List.of(HOST), at, false, List.of(NODE)));
+            StartedFiles.WRITER.keep(rendered, new AcmeOrderChallengeRouters(path, List.of(HOST), at, false, List.of(NODE)));
 
             assertThat(from(VISITOR, traefik, "/cart", "-L", "-u", "ada:password"))
                     .endsWith("418");

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.apply.certificates.order.acme.RenewalWindow;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
-import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 
 /** Let's Encrypt as its page on rate limits describes it: each limit is a bucket that refills evenly. */
@@ -43,7 +43,7 @@ final class LetsEncryptModel {
     private final Map<String, RenewalWindow> moved = new HashMap<>();
 
     /** @param exempt whether it was a renewal by ARI */
-    record Issue(Instant at, CertificateFacts certificate, boolean exempt) {}
+    record Issue(Instant at, CertificateMetadata certificate, boolean exempt) {}
 
     LetsEncryptModel(Duration life, Random random) {
         this.life = life;
@@ -51,7 +51,7 @@ final class LetsEncryptModel {
     }
 
     /** Two percent of the life, around two thirds of it or around half of a short one. */
-    RenewalWindow window(CertificateFacts certificate) {
+    RenewalWindow window(CertificateMetadata certificate) {
         Instant middle = certificate.notAfter().minus(life.dividedBy(life.toDays() < 10 ? 2 : 3));
         return moved.getOrDefault(
                 certificate.fingerprint(),
@@ -59,11 +59,11 @@ final class LetsEncryptModel {
     }
 
     /** As before a revocation. */
-    void wantsRenewed(CertificateFacts certificate, Instant now) {
+    void wantsRenewed(CertificateMetadata certificate, Instant now) {
         moved.put(certificate.fingerprint(), new RenewalWindow(now.minusSeconds(3_600), now));
     }
 
-    CertificateFacts order(NodeName account, CertificateDomains names, Optional<CertificateFacts> replaces, Instant now)
+    CertificateMetadata order(NodeName account, CertificateDomains names, Optional<CertificateMetadata> replaces, Instant now)
             throws OrderException {
         boolean exempt = replaces.filter(old -> old.origin().node().equals(account))
                 .filter(old -> !replaced.contains(old.fingerprint()))
@@ -92,11 +92,11 @@ final class LetsEncryptModel {
         return issue(account, names, exempt, now);
     }
 
-    private CertificateFacts issue(NodeName account, CertificateDomains names, boolean exempt, Instant now) {
+    private CertificateMetadata issue(NodeName account, CertificateDomains names, boolean exempt, Instant now) {
         byte[] fingerprint = new byte[32];
         random.nextBytes(fingerprint);
         Instant from = now.minus(Duration.ofHours(1));
-        CertificateFacts certificate = new CertificateFacts(
+        CertificateMetadata certificate = new CertificateMetadata(
                 names,
                 from,
                 from.plus(life),

@@ -21,16 +21,16 @@ import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
 import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
-import org.bolabaden.outrider.apply.certificates.order.acme.OrderKeys;
+import org.bolabaden.outrider.apply.certificates.order.acme.AcmeKeyPairs;
 import org.bolabaden.outrider.apply.certificates.order.acme.PebbleServer;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalWindow;
 import org.bolabaden.outrider.apply.dns.update.NamedServer;
-import org.bolabaden.outrider.apply.dns.update.TxtRecords;
+import org.bolabaden.outrider.apply.dns.update.TxtRecordClient;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
-import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.process.FreePorts;
@@ -240,14 +240,14 @@ class OrderStageTest {
                 host,
                 "templates: [{input: 'builtin:traefik-http', output: %s}]"
                         .formatted(directory.resolve(name + "/outrider.yaml")));
-        TraefikConfig api = ApiAdapter.read(
-                List.of(FileAdapter.yaml("{name: web, address: ':80', http: {middlewares: [login@file]}}")
+        TraefikConfig api = ApiConfigParser.read(
+                List.of(FileConfigParser.yaml("{name: web, address: ':80', http: {middlewares: [login@file]}}")
                         .node()),
-                ApiAdapter.Lists.EMPTY,
-                ApiAdapter.Lists.EMPTY,
+                ApiConfigParser.Lists.EMPTY,
+                ApiConfigParser.Lists.EMPTY,
                 Optional.of(false));
         node.traefik = Optional.of(
-                api.with(FileAdapter.read("user.yaml", "http: {middlewares: {login: {basicAuth: {users: [a]}}}}")));
+                api.with(FileConfigParser.read("user.yaml", "http: {middlewares: {login: {basicAuth: {users: [a]}}}}")));
         return node;
     }
 
@@ -378,7 +378,7 @@ class OrderStageTest {
         awaitCertificate(node.start());
         Path file = directory.resolve("alder/state/certificates/orders/account.pem");
         String closed = Files.readString(file);
-        pebble.deactivate(OrderKeys.read(closed));
+        pebble.deactivate(AcmeKeyPairs.read(closed));
 
         node.serve(List.of(SITE, "www.parked.example.org"));
 
@@ -478,11 +478,11 @@ class OrderStageTest {
 
     @Test
     void theRecordsOfAnOrderThatWasCutShortAreRemovedAtTheNextStart() throws Exception {
-        TxtRecords.Text text = new TxtRecords.Text("_acme-challenge.shop.spf.example.org", "d".repeat(43));
+        TxtRecordClient.Text text = new TxtRecordClient.Text("_acme-challenge.shop.spf.example.org", "d".repeat(43));
         OrderingNode node = withDns("alder");
         NodeSettings settings = new ConfigurationDirectory(directory.resolve("alder"), Map.of()).settings();
-        ChallengeClients.ofTheMachine(vertx)
-                .texts(settings, new OrderFiles(settings.stateDir(), event -> {}))
+        ChallengeNetworkClients.ofTheMachine(vertx)
+                .texts(settings, new OrderStateFiles(settings.stateDir(), event -> {}))
                 .orElseThrow()
                 .add(text);
         assertThat(named.texts(text.name())).contains(text.value());

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
-import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -52,7 +52,7 @@ class OrderTurnsTest {
     void ofSevenClaimsAtTheSameInstantOneGoesOn() {
         fleet.nodes.forEach(node -> node.see(fleet.wanted, List.of(), List.of(), fleet.now));
         assertThat(fleet.nodes).allMatch(node -> node.book.claim(fleet.now));
-        Map<SimulatedOrderer, OrderReport> told =
+        Map<SimulatedOrderer, NodeOrderReport> told =
                 fleet.nodes.stream().collect(Collectors.toMap(node -> node, node -> node.book.report()));
 
         fleet.nodes.forEach(node -> node.see(
@@ -327,7 +327,7 @@ class OrderTurnsTest {
 
     @Test
     void anImportedCertificateSparesTheOrderUntilItsLastWeek() {
-        CertificateFacts bought = new CertificateFacts(
+        CertificateMetadata bought = new CertificateMetadata(
                 CertificateDomains.of("*.example.org"),
                 fleet.now,
                 fleet.now.plus(Duration.ofDays(90)),

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
-import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 
 /** Nodes that order from the {@link LetsEncryptModel}, in a time that jumps from one event to the next. */
 public final class OrderingFleet {
@@ -50,7 +50,7 @@ public final class OrderingFleet {
     }
 
     /** The certificates for {@link #SHOP} that the running nodes hold. */
-    Set<CertificateFacts> served() {
+    Set<CertificateMetadata> served() {
         return up().stream().map(node -> node.held.get(SHOP)).collect(Collectors.toSet());
     }
 
@@ -86,7 +86,7 @@ public final class OrderingFleet {
 
     private void hear() {
         List<SimulatedOrderer> up = up();
-        Map<SimulatedOrderer, OrderReport> told = new HashMap<>();
+        Map<SimulatedOrderer, NodeOrderReport> told = new HashMap<>();
         up.forEach(node -> told.put(node, node.book.report()));
         for (SimulatedOrderer node : up) {
             List<SimulatedOrderer> peers = up.stream()

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateStage;
 import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
-import org.bolabaden.outrider.apply.certificates.order.acme.AuthorityClock;
-import org.bolabaden.outrider.apply.certificates.order.acme.TokenFetcher;
+import org.bolabaden.outrider.apply.certificates.order.acme.AcmeServerClock;
+import org.bolabaden.outrider.apply.certificates.order.acme.Http01TokenFetcher;
 import org.bolabaden.outrider.apply.dns.update.TxtPropagationWait;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.config.registry.Configuration;
@@ -25,8 +25,8 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.certificates.CertificatePeers;
-import org.bolabaden.outrider.fleet.certificates.CertificateReport;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificateSource;
+import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -35,7 +35,7 @@ import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.observe.Event;
 
 /** The two stages of a node that hold and order certificates. Its peers are other such nodes in this process. */
-final class OrderingNode implements AutoCloseable, CertificatePeers {
+final class OrderingNode implements AutoCloseable, PeerCertificateSource {
     final List<Event> events = new CopyOnWriteArrayList<>();
     final List<OrderingNode> peers = new CopyOnWriteArrayList<>();
     Duration clockError = Duration.ZERO;
@@ -100,7 +100,7 @@ final class OrderingNode implements AutoCloseable, CertificatePeers {
     OrderingNode start() throws ConfigurationException {
         Configuration running = configuration();
         NodeSettings settings = running.settings();
-        AuthorityClock clock = new AuthorityClock(Clock.offset(Clock.systemUTC(), clockError));
+        AcmeServerClock clock = new AcmeServerClock(Clock.offset(Clock.systemUTC(), clockError));
         CertificateStage held = new CertificateStage(
                 this,
                 StartedFiles.WRITER,
@@ -111,7 +111,7 @@ final class OrderingNode implements AutoCloseable, CertificatePeers {
                 clock);
         orders = new OrderStage(
                 held,
-                AcmeAccountAuthenticatorTest.under("the token"),
+                PeerAcmeAccountVerifierTest.under("the token"),
                 () -> PlannedRouting.NONE,
                 () -> traefik,
                 StartedFiles.WRITER,
@@ -127,11 +127,11 @@ final class OrderingNode implements AutoCloseable, CertificatePeers {
         return this;
     }
 
-    private ChallengeClients challengeTypes() {
+    private ChallengeNetworkClients challengeTypes() {
         VertxHttpClient web = new VertxHttpClient(vertx, Duration.ofSeconds(5), 4_096);
 
-        return new ChallengeClients(
-                new TokenFetcher(web, host -> dns.of(host), httpPort, patience),
+        return new ChallengeNetworkClients(
+                new Http01TokenFetcher(web, host -> dns.of(host), httpPort, patience),
                 new TxtPropagationWait(dnsPort, Duration.ofSeconds(30), blind, margins),
                 web,
                 Map.of());
@@ -145,7 +145,7 @@ final class OrderingNode implements AutoCloseable, CertificatePeers {
     public List<PeerCertificates> all() {
         return peers.stream()
                 .map(peer -> {
-                    Optional<CertificateReport> report =
+                    Optional<NodeCertificateInventory> report =
                             Optional.ofNullable(peer.certificates).flatMap(CertificateStage::report);
                     return new PeerCertificates(
                             new NodeName(peer.name),

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
-import org.bolabaden.outrider.apply.certificates.order.acme.TokenFetcher;
+import org.bolabaden.outrider.apply.certificates.order.acme.Http01TokenFetcher;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.junit.jupiter.api.AfterEach;
@@ -32,7 +32,7 @@ class RetriesTest {
         assertThat(authority.limitsMet).isEmpty();
     }
 
-    private void nodesSee(List<InetAddress> addresses, TokenFetcher.Miss... misses) {
+    private void nodesSee(List<InetAddress> addresses, Http01TokenFetcher.Miss... misses) {
         fleet.nodes.forEach(node -> node.selfTest = host -> new Http01SelfTestResult(host, addresses, List.of(misses)));
     }
 
@@ -47,7 +47,7 @@ class RetriesTest {
 
     @Test
     void withADeadNodeInDnsTheFleetAsksAsOftenAsItMayAndEveryNodeNamesTheAddress() {
-        nodesSee(List.of(LIVE, DEAD), new TokenFetcher.Miss(DEAD, 0, false));
+        nodesSee(List.of(LIVE, DEAD), new Http01TokenFetcher.Miss(DEAD, 0, false));
         refuse("connection");
 
         fleet.run(Duration.ofMinutes(3));
@@ -67,7 +67,7 @@ class RetriesTest {
     /** Let's Encrypt blocks a name after 1,152 failures in a row, and forgives one a day. */
     @Test
     void aNameThatNeverPassesEndsAtOneAttemptADay() {
-        nodesSee(List.of(DEAD), new TokenFetcher.Miss(DEAD, 0, false));
+        nodesSee(List.of(DEAD), new Http01TokenFetcher.Miss(DEAD, 0, false));
         refuse("connection");
 
         fleet.run(Duration.ofDays(11));
@@ -94,7 +94,7 @@ class RetriesTest {
 
     @Test
     void aServerThatIsMendedIsNoticedWithinTenMinutesAlsoAfterARestart() {
-        nodesSee(List.of(LIVE), new TokenFetcher.Miss(LIVE, 404, false));
+        nodesSee(List.of(LIVE), new Http01TokenFetcher.Miss(LIVE, 404, false));
         refuse("unauthorized");
         fleet.run(Duration.ofHours(5));
         fleet.nodes.forEach(SimulatedOrderer::die);
@@ -114,7 +114,7 @@ class RetriesTest {
         refuse("unauthorized");
         fleet.nodes.forEach(node -> node.selfTest = host -> {
             InetAddress next = InetAddress.ofLiteral("203.0.113." + authority.failedValidations.size() % 250);
-            return new Http01SelfTestResult(host, List.of(next), List.of(new TokenFetcher.Miss(next, 403, false)));
+            return new Http01SelfTestResult(host, List.of(next), List.of(new Http01TokenFetcher.Miss(next, 403, false)));
         });
 
         fleet.run(Duration.ofDays(3));

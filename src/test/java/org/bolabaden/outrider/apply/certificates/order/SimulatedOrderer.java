@@ -18,14 +18,14 @@ import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
-import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 
 /** A node of the {@link OrderingFleet}: the real {@link OrderPlanner}, with a disk, a clock and what {@link OrderRunner} does in between. */
 final class SimulatedOrderer {
     private static final Duration QUESTIONS = Duration.ofHours(6);
 
     final NodeName name;
-    final Map<CertificateDomains, CertificateFacts> held = new HashMap<>();
+    final Map<CertificateDomains, CertificateMetadata> held = new HashMap<>();
     /** Nodes hear each other while they are on the same side. */
     int side;
 
@@ -48,7 +48,7 @@ final class SimulatedOrderer {
     SimulatedOrderer(String name, LetsEncryptModel authority) {
         this.name = new NodeName(name);
         this.authority = authority;
-        disk = OrderReportJson.write(OrderReport.empty(this.name, LetsEncryptModel.DIRECTORY, "t".repeat(43)));
+        disk = OrderReportJson.write(NodeOrderReport.empty(this.name, LetsEncryptModel.DIRECTORY, "t".repeat(43)));
     }
 
     boolean isUp() {
@@ -80,18 +80,18 @@ final class SimulatedOrderer {
         return now.plus(clockError).plus(correction);
     }
 
-    void take(CertificateFacts certificate, Instant now) {
+    void take(CertificateMetadata certificate, Instant now) {
         held.merge(certificate.names(), certificate, BinaryOperator.maxBy(CertificateRanking.at(time(now))));
     }
 
-    void see(List<RequiredCertificate> wanted, List<CertificateFacts> ofPeers, List<OrderReport> peers, Instant now) {
+    void see(List<RequiredCertificate> wanted, List<CertificateMetadata> ofPeers, List<NodeOrderReport> peers, Instant now) {
         if (!cannotFetch) {
             ofPeers.forEach(certificate -> take(certificate, now));
         }
         if (!authority.down) {
             held.values().forEach(one -> windows.computeIfAbsent(one.fingerprint(), any -> authority.window(one)));
         }
-        book.see(new OrderInput(wanted, Map.copyOf(held), ofPeers, peers, Map.copyOf(windows)), time(now));
+        book.see(new OrderPlannerInput(wanted, Map.copyOf(held), ofPeers, peers, Map.copyOf(windows)), time(now));
     }
 
     /** Asks the authority for its time and its windows, before an order and every six hours. Returns true if it has answered. */
@@ -112,7 +112,7 @@ final class SimulatedOrderer {
     }
 
     void order(CertificateDomains names, Instant now) {
-        Optional<CertificateFacts> before = Optional.ofNullable(held.get(names));
+        Optional<CertificateMetadata> before = Optional.ofNullable(held.get(names));
         Http01SelfTestResult test = selfTest.apply(names.names().getFirst());
         if (!book.tested(names, test.digest(), time(now))) {
             return;
@@ -122,9 +122,9 @@ final class SimulatedOrderer {
                 throw OrderException.local("no way to prove it", "mend it");
             }
             book.placing(names, time(now));
-            Optional<CertificateFacts> replaces =
+            Optional<CertificateMetadata> replaces =
                     before.filter(old -> old.origin().node().equals(name));
-            CertificateFacts issued = authority.order(name, names, replaces, now);
+            CertificateMetadata issued = authority.order(name, names, replaces, now);
             book.asking(names);
             if (diesAfterIssue) {
                 diesAfterIssue = false;

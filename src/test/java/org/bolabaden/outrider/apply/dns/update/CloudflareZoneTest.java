@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.dns.Change;
-import org.bolabaden.outrider.apply.dns.Change.Purpose;
+import org.bolabaden.outrider.apply.dns.ZoneChange;
+import org.bolabaden.outrider.apply.dns.ZoneChange.Purpose;
 import org.bolabaden.outrider.apply.dns.OwnerTag;
 import org.bolabaden.outrider.apply.dns.RecordKey;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
@@ -54,7 +54,7 @@ class CloudflareZoneTest {
                 settings,
                 environment,
                 new VertxHttpClient(vertx, Duration.ofSeconds(2), 1_000_000),
-                new RequestBudget(1_000, Duration.ofMinutes(5)));
+                new CloudflareRateLimiter(1_000, Duration.ofMinutes(5)));
     }
 
     private CloudflareZone zone() {
@@ -65,8 +65,8 @@ class CloudflareZoneTest {
         return new ZoneRecord(id, KEY, InetAddress.ofLiteral(address), 60, false, mark);
     }
 
-    private static Change create(String address) {
-        return new Change.Create(record("", address, OwnerTag.of("node1")), Purpose.PUBLISH, "test");
+    private static ZoneChange create(String address) {
+        return new ZoneChange.Create(record("", address, OwnerTag.of("node1")), Purpose.PUBLISH, "test");
     }
 
     private ZoneException failure(CloudflareZone zone) {
@@ -79,10 +79,10 @@ class CloudflareZoneTest {
 
         zone.apply(create("203.0.113.5"));
         ZoneRecord made = zone.records(List.of(NAME)).getFirst();
-        zone.apply(new Change.Update(
+        zone.apply(new ZoneChange.Update(
                 made, record(made.id(), "203.0.113.6", OwnerTag.of("node1").leaving(true)), Purpose.CORRECT, "test"));
         Set<String> changed = api.of(NAME);
-        zone.apply(new Change.Delete(made, Purpose.WITHDRAW, "test"));
+        zone.apply(new ZoneChange.Delete(made, Purpose.WITHDRAW, "test"));
 
         assertThat(made.mark()).isEqualTo(OwnerTag.of("node1"));
         assertThat(made.ttl()).isEqualTo(60);
@@ -157,7 +157,7 @@ class CloudflareZoneTest {
         ZoneException taken = catchThrowableOfType(ZoneException.class, () -> zone.apply(create("203.0.113.5")));
         ZoneRecord gone = record("nosuchrecord", "203.0.113.9", OwnerTag.of("node1"));
         ZoneException missing = catchThrowableOfType(
-                ZoneException.class, () -> zone.apply(new Change.Delete(gone, Purpose.WITHDRAW, "test")));
+                ZoneException.class, () -> zone.apply(new ZoneChange.Delete(gone, Purpose.WITHDRAW, "test")));
 
         assertThat(taken.isConflict()).isTrue();
         assertThat(taken).hasMessageContaining("81058");
@@ -202,7 +202,7 @@ class CloudflareZoneTest {
                 new ZoneRecord("", elsewhere, InetAddress.ofLiteral("203.0.113.5"), 60, false, OwnerTag.of("node1"));
 
         ZoneException wrong = catchThrowableOfType(
-                ZoneException.class, () -> zone().apply(new Change.Create(record, Purpose.PUBLISH, "test")));
+                ZoneException.class, () -> zone().apply(new ZoneChange.Create(record, Purpose.PUBLISH, "test")));
 
         assertThat(wrong)
                 .hasMessageContaining("the zone created www.example.com.example.org instead of www.example.com")
@@ -215,7 +215,7 @@ class CloudflareZoneTest {
         ZoneRecord record = record("", "203.0.113.5", OwnerTag.of("n".repeat(90)));
 
         ZoneException tooLong = catchThrowableOfType(
-                ZoneException.class, () -> zone().apply(new Change.Create(record, Purpose.PUBLISH, "test")));
+                ZoneException.class, () -> zone().apply(new ZoneChange.Create(record, Purpose.PUBLISH, "test")));
 
         assertThat(tooLong).hasMessageContaining("expected one of at most 78 characters");
         assertThat(api.calls()).isEmpty();
@@ -223,7 +223,7 @@ class CloudflareZoneTest {
 
     @Test
     void aNodeKeepsToAQuarterOfTheLimit() {
-        RequestBudget budget = new RequestBudget(3, Duration.ofSeconds(300));
+        CloudflareRateLimiter budget = new CloudflareRateLimiter(3, Duration.ofSeconds(300));
 
         assertThat(budget.reserve(0)).isZero();
         assertThat(budget.reserve(1)).isZero();

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.http.VertxHttpClient;
 
 /** What the keepers of a zone answer, what stands in it, and the files with our keys. */
 public final class HostileProviders {
-    private static final ProviderCredentials SECRETS = new ProviderCredentials(Hostile.SECRET, Optional.empty());
+    private static final CloudflareCredentials SECRETS = new CloudflareCredentials(Hostile.SECRET, Optional.empty());
 
     private HostileProviders() {}
 
@@ -90,7 +90,7 @@ public final class HostileProviders {
         Path file = Files.write(directory.resolve("secrets.env"), input);
         DnsSettings.Cloudflare settings =
                 new DnsSettings.Cloudflare(URI.create("https://api.example"), Optional.empty(), Optional.empty(), file);
-        ProviderCredentials.read(settings, Map.of());
+        CloudflareCredentials.read(settings, Map.of());
         return Reading.taken();
     }
 }

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import org.bolabaden.outrider.config.registry.checks.StatusRanges;
+import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.EdgeCheck;
 import org.bolabaden.outrider.health.probe.Keytool;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
@@ -78,8 +78,8 @@ class ProviderCallsTest {
         return context;
     }
 
-    private Optional<String> fault(Optional<StatusRanges> status) throws InterruptedException {
-        return ProxyHealthCheck.fault(
+    private Optional<String> fault(Optional<HttpStatusRanges> status) throws InterruptedException {
+        return LocalProxyHealthCheck.fault(
                 new EdgeCheck(Optional.of(url), Optional.of("www.example.org"), status, Duration.ofSeconds(30)),
                 Optional::empty,
                 web);
@@ -89,7 +89,7 @@ class ProviderCallsTest {
     void ourOwnProxiesAreAskedByTheNameAndWhateverTheirCertificate() throws Exception {
         assertThat(fault(Optional.empty())).isEmpty();
         assertThat(hosts).singleElement().asString().startsWith("www.example.org");
-        assertThat(fault(Optional.of(StatusRanges.DEFAULT))).contains("HTTP 503");
+        assertThat(fault(Optional.of(HttpStatusRanges.DEFAULT))).contains("HTTP 503");
         server.stop(0);
         assertThat(fault(Optional.empty()).orElse("")).contains("refused");
     }

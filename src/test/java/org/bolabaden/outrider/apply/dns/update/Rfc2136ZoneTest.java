@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.dns.Change;
-import org.bolabaden.outrider.apply.dns.Change.Purpose;
+import org.bolabaden.outrider.apply.dns.ZoneChange;
+import org.bolabaden.outrider.apply.dns.ZoneChange.Purpose;
 import org.bolabaden.outrider.apply.dns.DesiredRecord;
 import org.bolabaden.outrider.apply.dns.DesiredRecords;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
@@ -73,7 +73,7 @@ class Rfc2136ZoneTest {
 
     private static void create(Rfc2136Zone zone, ZoneRecord record) throws Exception {
         zone.records(List.of(record.key().name()));
-        zone.apply(new Change.Create(record, Purpose.PUBLISH, "test"));
+        zone.apply(new ZoneChange.Create(record, Purpose.PUBLISH, "test"));
     }
 
     @Test
@@ -88,9 +88,9 @@ class Rfc2136ZoneTest {
         List<ZoneRecord> three = zone.records(List.of("*.wild.example.org"));
         ZoneRecord leaving = record(
                 "*.wild.example.org", "203.0.113.5", 60, OwnerTag.of("node1").leaving(true));
-        zone.apply(new Change.Update(own, leaving, Purpose.ANNOUNCE, "test"));
+        zone.apply(new ZoneChange.Update(own, leaving, Purpose.ANNOUNCE, "test"));
         List<ZoneRecord> announced = zone.records(List.of("*.wild.example.org"));
-        zone.apply(new Change.Delete(leaving, Purpose.WITHDRAW, "test"));
+        zone.apply(new ZoneChange.Delete(leaving, Purpose.WITHDRAW, "test"));
 
         assertThat(three).containsExactlyInAnyOrder(own, six, other);
         assertThat(announced).containsExactlyInAnyOrder(leaving, six, other);
@@ -104,7 +104,7 @@ class Rfc2136ZoneTest {
         ZoneRecord after = record("move.example.org", "203.0.113.9", 120, OwnerTag.of("node1"));
         create(zone, before);
         zone.records(List.of("move.example.org"));
-        zone.apply(new Change.Update(before, after, Purpose.CORRECT, "test"));
+        zone.apply(new ZoneChange.Update(before, after, Purpose.CORRECT, "test"));
 
         assertThat(zone.records(List.of("move.example.org"))).containsExactly(after);
     }
@@ -120,9 +120,9 @@ class Rfc2136ZoneTest {
         List<ZoneRecord> seen = one.records(List.of("race.example.org"));
         two.records(List.of("race.example.org"));
 
-        one.apply(new Change.Delete(mine, Purpose.WITHDRAW, "test"));
+        one.apply(new ZoneChange.Delete(mine, Purpose.WITHDRAW, "test"));
         ZoneException late = catchThrowableOfType(
-                ZoneException.class, () -> two.apply(new Change.Delete(yours, Purpose.WITHDRAW, "test")));
+                ZoneException.class, () -> two.apply(new ZoneChange.Delete(yours, Purpose.WITHDRAW, "test")));
 
         assertThat(late.isConflict()).isTrue();
         assertThat(two.records(List.of("race.example.org"))).containsExactly(yours);
@@ -145,7 +145,7 @@ class Rfc2136ZoneTest {
         ZoneRecord record = record("nokey.example.org", "203.0.113.5", 60, OwnerTag.of("node1"));
 
         ZoneException refused = catchThrowableOfType(
-                ZoneException.class, () -> zone.apply(new Change.Create(record, Purpose.PUBLISH, "test")));
+                ZoneException.class, () -> zone.apply(new ZoneChange.Create(record, Purpose.PUBLISH, "test")));
 
         assertThat(refused)
                 .hasMessageContaining(

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.dns.update;
 
 import java.util.List;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.apply.dns.Change;
+import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.DesiredRecords;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
 import org.bolabaden.outrider.apply.dns.ZonePlanner;
@@ -20,7 +20,7 @@ public final class SimulatedKeeper {
     private SimulatedKeeper() {}
 
     /** Brings the zone to what is wanted, as far as the rules let it. */
-    public static Outcome look(Zone zone, List<String> names, Supplier<DesiredRecords> wanted) {
+    public static Outcome look(DnsZoneClient zone, List<String> names, Supplier<DesiredRecords> wanted) {
         ZoneReconciler.Witness nobody = new ZoneReconciler.Witness() {
             @Override
             public void read(List<DnsStatus.OfSet> sets) {
@@ -28,7 +28,7 @@ public final class SimulatedKeeper {
             }
 
             @Override
-            public void made(Change change) {
+            public void made(ZoneChange change) {
                 // The zone itself is looked at.
             }
         };

@@ -32,7 +32,7 @@ class PlanTranslatorTest {
     private static final int DOWN = 0;
     private static final ServerRef PEER = new ServerRef("s0", "node2:80");
 
-    private final PlanTranslator translator = new PlanTranslator(new HaproxyCheckInference());
+    private final PlanTranslator translator = new PlanTranslator(new HealthCheckTypeDetector());
 
     /** Returns a plan whose services each have a server on this node, and one on a peer that stands by. */
     private static Plan plan(int services) {
@@ -109,7 +109,7 @@ class PlanTranslatorTest {
         return IntStream.range(0, 3)
                 .mapToLong(_ -> {
                     long began = threads.getCurrentThreadCpuTime();
-                    DesiredState desired = new PlanTranslator(new HaproxyCheckInference())
+                    DesiredState desired = new PlanTranslator(new HealthCheckTypeDetector())
                             .desired(plan, reading, Set.of(), Set.of(), UserHaproxyConfig.NONE);
                     assertThat(desired.pools()).hasSize(2 * services);
                     return threads.getCurrentThreadCpuTime() - began;

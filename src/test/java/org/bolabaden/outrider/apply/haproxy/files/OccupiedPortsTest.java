@@ -20,13 +20,13 @@ import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
 import org.bolabaden.outrider.apply.render.model.PoolModel;
 import org.bolabaden.outrider.apply.render.model.PreservedConfigModel;
 import org.bolabaden.outrider.apply.render.model.RoutersModel;
-import org.bolabaden.outrider.apply.render.model.RuleForm;
+import org.bolabaden.outrider.apply.render.model.HostRuleStyle;
 import org.bolabaden.outrider.apply.render.model.ServiceModel;
 import org.bolabaden.outrider.apply.render.model.SiteModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TlsModel;
 import org.bolabaden.outrider.apply.render.model.TraefikModel;
-import org.bolabaden.outrider.apply.render.model.TraefikRouters;
+import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Test;
@@ -127,7 +127,7 @@ class OccupiedPortsTest {
                 "node1",
                 haproxy,
                 new TraefikModel(
-                        "", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES, "", ""),
+                        "", "", "", false, true, "", true, 1, true, false, TraefikRouterPlan.OFFERED_MIDDLEWARES, "", ""),
                 List.of(),
                 List.of(service("redis", taken), service("mail", free)),
                 List.of(),
@@ -168,8 +168,8 @@ class OccupiedPortsTest {
                         null,
                         "",
                         0,
-                        RuleForm.BY_NAME,
-                        RuleForm.BY_NAME),
+                        HostRuleStyle.BY_NAME,
+                        HostRuleStyle.BY_NAME),
                 SiteModel.PLAIN);
     }
 }

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.haproxy.sessions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.bolabaden.outrider.apply.haproxy.sessions.OldWorkerLimits.MAX_WORKERS;
+import static org.bolabaden.outrider.apply.haproxy.sessions.OldWorkerSessionLimits.MAX_WORKERS;
 
 import java.nio.file.Files;
 import java.time.Duration;

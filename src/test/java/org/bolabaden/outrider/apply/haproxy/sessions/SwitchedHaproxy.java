@@ -15,12 +15,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
-import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.sync.ApplierListener;
-import org.bolabaden.outrider.apply.haproxy.sync.PreviousRunChanges;
+import org.bolabaden.outrider.apply.haproxy.sync.PreviousRunOverrides;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.observe.Event;
@@ -34,14 +34,14 @@ final class SwitchedHaproxy implements AutoCloseable {
     final List<Event> events = new CopyOnWriteArrayList<>();
     final List<String> told = new CopyOnWriteArrayList<>();
     private final List<Long> applied = new CopyOnWriteArrayList<>();
-    private final SessionShutdown cutter;
+    private final NonPrimarySessionCloser cutter;
     private final RuntimeApplier applier;
 
     /** One whose old workers can be reached, or not. */
     SwitchedHaproxy(HaproxyProcess haproxy, boolean master) throws IOException {
         this.haproxy = haproxy;
         this.relay = new RecordingRelay(haproxy.socket());
-        cutter = new SessionShutdown(
+        cutter = new NonPrimarySessionCloser(
                 new RuntimeSocket(relay.address()),
                 master
                         ? Optional.of(new MasterSocket(haproxy.masterSocket(), RuntimeSocket.DEFAULT_DEADLINE))
@@ -59,8 +59,8 @@ final class SwitchedHaproxy implements AutoCloseable {
         };
         applier = new RuntimeApplier(
                 new RuntimeSocket(relay.address()),
-                new ConfigurationFiles(Optional.empty(), List.of()),
-                PreviousRunChanges.NONE,
+                new HaproxyConfigLocator(Optional.empty(), List.of()),
+                PreviousRunOverrides.NONE,
                 events::add,
                 listener,
                 found -> 0,

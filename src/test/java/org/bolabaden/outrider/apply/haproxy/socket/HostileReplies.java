@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.files.BindAddress;
 import org.bolabaden.outrider.apply.haproxy.files.ConfigErrorParser;
-import org.bolabaden.outrider.apply.haproxy.files.UserSections;
+import org.bolabaden.outrider.apply.haproxy.files.HandWrittenConfigSections;
 import org.bolabaden.outrider.apply.haproxy.reload.ProxySectionNames;
 import org.bolabaden.outrider.apply.haproxy.sync.RejectedCommands;
 import org.bolabaden.outrider.apply.haproxy.traffic.ServerCounters;
@@ -51,7 +51,7 @@ public final class HostileReplies {
                 Target.refusing(
                                 "haproxy-proc",
                                 UnreadableReplyException.class,
-                                input -> Reading.of(!MasterProcesses.parse(text(input))
+                                input -> Reading.of(!HaproxyProcessList.parse(text(input))
                                         .pids()
                                         .isEmpty()))
                         .by(new LinesGrammar(1, " ")),
@@ -71,7 +71,7 @@ public final class HostileReplies {
     private static Reading stat(byte[] input) throws UnreadableReplyException {
         String answer = text(input);
         List<ProxyStats> rows = ProxyStats.parse(answer);
-        CurrentWorker.count(answer);
+        CurrentWorkerSessions.count(answer);
         return Reading.of(!rows.isEmpty());
     }
 
@@ -124,7 +124,7 @@ public final class HostileReplies {
     private static Reading file(byte[] input) {
         String text = text(input);
         ProxySectionNames.defined(text);
-        List<String> lost = UserSections.lost(text, "");
+        List<String> lost = HandWrittenConfigSections.lost(text, "");
         BindAddress.parse(text);
         return Reading.of(!lost.isEmpty())
                 .telling(Output.by(Event.warn("output_held").reason(String.join(", ", lost))));

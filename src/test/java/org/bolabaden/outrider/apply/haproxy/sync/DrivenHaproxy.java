@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
-import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.plan.Plan;
@@ -48,7 +48,7 @@ public final class DrivenHaproxy implements AutoCloseable {
                 drifts.addAndGet(settings);
             }
         };
-        PreviousRunChanges earlier = new PreviousRunChanges(Optional.empty(), upgraded, false);
+        PreviousRunOverrides earlier = new PreviousRunOverrides(Optional.empty(), upgraded, false);
         applier = applier(haproxy.runtime(), earlier, events::add, listener, meeting, new Ticker() {
             @Override
             public long nanos() {
@@ -66,19 +66,19 @@ public final class DrivenHaproxy implements AutoCloseable {
     /** Returns an applier that reads no haproxy.cfg, and does not follow up on sessions after a switch. */
     public static RuntimeApplier applier(
             RuntimeSocket socket, EventSink events, ApplierListener listener, RuntimeApplier.FirstMeeting meeting) {
-        return applier(socket, PreviousRunChanges.NONE, events, listener, meeting, Ticker.SYSTEM);
+        return applier(socket, PreviousRunOverrides.NONE, events, listener, meeting, Ticker.SYSTEM);
     }
 
     static RuntimeApplier applier(
             RuntimeSocket socket,
-            PreviousRunChanges earlier,
+            PreviousRunOverrides earlier,
             EventSink events,
             ApplierListener listener,
             RuntimeApplier.FirstMeeting meeting,
             Ticker ticks) {
         return new RuntimeApplier(
                 socket,
-                new ConfigurationFiles(Optional.empty(), List.of()),
+                new HaproxyConfigLocator(Optional.empty(), List.of()),
                 earlier,
                 events,
                 listener,

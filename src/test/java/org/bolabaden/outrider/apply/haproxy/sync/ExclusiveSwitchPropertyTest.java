@@ -18,7 +18,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
-import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckInference;
+import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMatcher;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
@@ -140,14 +140,14 @@ class ExclusiveSwitchPropertyTest {
                         actual,
                         actual::backup,
                         Set.of(),
-                        new HaproxyCheckInference(),
+                        new HealthCheckTypeDetector(),
                         UserHaproxyConfig.NONE),
                 actual,
                 new CommandConstraints(
                         Set.of(),
                         ref -> true,
                         server -> false,
-                        new OwnServerChanges(false),
+                        new OutriderOverrideTracker(false),
                         ref -> false,
                         ref -> false,
                         Set.of()));

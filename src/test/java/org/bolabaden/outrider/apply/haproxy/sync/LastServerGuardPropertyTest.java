@@ -17,7 +17,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
-import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckInference;
+import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMatcher;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
@@ -105,14 +105,14 @@ class LastServerGuardPropertyTest {
                                     now,
                                     now::backup,
                                     Set.of(),
-                                    new HaproxyCheckInference(),
+                                    new HealthCheckTypeDetector(),
                                     UserHaproxyConfig.NONE),
                             now,
                             new CommandConstraints(
                                     Set.of(),
                                     ref -> sure,
                                     server -> false,
-                                    new OwnServerChanges(false),
+                                    new OutriderOverrideTracker(false),
                                     ref -> false,
                                     ref -> false,
                                     Set.of()))

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.TcpServer;
-import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
@@ -73,7 +73,7 @@ class OwnChangesHaproxyTest {
     private void startApplier() {
         applier = DrivenHaproxy.applier(
                 haproxy.runtime(),
-                PreviousRunChanges.in(state, false, event -> {}),
+                PreviousRunOverrides.in(state, false, event -> {}),
                 event -> {},
                 listener,
                 found -> 0,
@@ -114,7 +114,7 @@ class OwnChangesHaproxyTest {
     }
 
     private String differences() {
-        return BackendDifferences.of(applier.comparison().orElseThrow(), Instant.EPOCH)
+        return ConfigMismatchWarnings.of(applier.comparison().orElseThrow(), Instant.EPOCH)
                 .map(Cause::why)
                 .collect(Collectors.joining());
     }
@@ -356,8 +356,8 @@ class OwnChangesHaproxyTest {
         };
         HaproxyReconciler sync = new HaproxyReconciler(
                 haproxy.runtime(),
-                new ConfigurationFiles(Optional.empty(), List.of()),
-                PreviousRunChanges.NONE,
+                new HaproxyConfigLocator(Optional.empty(), List.of()),
+                PreviousRunOverrides.NONE,
                 event -> {},
                 killed,
                 SinglePrimaryListener.NONE,

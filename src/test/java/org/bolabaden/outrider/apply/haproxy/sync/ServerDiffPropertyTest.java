@@ -17,7 +17,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
-import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckInference;
+import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMatcher;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
@@ -54,7 +54,7 @@ class ServerDiffPropertyTest {
                 fixed ? Set.of(POOL) : Set.of(),
                 ref -> true,
                 server -> false,
-                new OwnServerChanges(false),
+                new OutriderOverrideTracker(false),
                 ref -> false,
                 ref -> false,
                 Set.of());
@@ -78,7 +78,7 @@ class ServerDiffPropertyTest {
                 Set.of(),
                 ref -> true,
                 server -> false,
-                new OwnServerChanges(false),
+                new OutriderOverrideTracker(false),
                 ref -> false,
                 ref -> false,
                 Set.of());
@@ -104,7 +104,7 @@ class ServerDiffPropertyTest {
                         Set.of(),
                         ref -> true,
                         server -> false,
-                        new OwnServerChanges(false),
+                        new OutriderOverrideTracker(false),
                         ref -> false,
                         ref -> false,
                         Set.of()));
@@ -128,7 +128,7 @@ class ServerDiffPropertyTest {
                                 Set.of(),
                                 ref -> true,
                                 server -> false,
-                                new OwnServerChanges(false),
+                                new OutriderOverrideTracker(false),
                                 ref -> false,
                                 ref -> false,
                                 Set.of()))
@@ -186,7 +186,7 @@ class ServerDiffPropertyTest {
                         actual,
                         actual::backup,
                         Set.of(),
-                        new HaproxyCheckInference(),
+                        new HealthCheckTypeDetector(),
                         UserHaproxyConfig.NONE),
                 actual,
                 quirks);

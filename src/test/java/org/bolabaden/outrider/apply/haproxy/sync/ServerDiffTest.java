@@ -39,7 +39,7 @@ class ServerDiffTest {
 
     private final Map<ServerRef, ServerState> actual = new LinkedHashMap<>();
     private CommandConstraints quirks = new CommandConstraints(
-            Set.of(), ref -> true, server -> false, new OwnServerChanges(false), ref -> false, ref -> false, Set.of());
+            Set.of(), ref -> true, server -> false, new OutriderOverrideTracker(false), ref -> false, ref -> false, Set.of());
 
     private ServerDiffTest found(ServerRef ref, Admin admin, int weight, int operational, int checkBits) {
         int bits =
@@ -160,7 +160,7 @@ class ServerDiffTest {
 
     @Test
     void aWeightIsOursToChangeUntilAnOperatorOrAnAgentGivesAnother() {
-        OwnServerChanges touched = new OwnServerChanges(false);
+        OutriderOverrideTracker touched = new OutriderOverrideTracker(false);
         touched.accepted(new Command.SetWeight(BY_HAND, new Weight(1)));
         quirks = new CommandConstraints(
                 Set.of(), ref -> true, server -> false, touched, ref -> false, ref -> false, Set.of());
@@ -211,7 +211,7 @@ class ServerDiffTest {
                 Set.of("pool"),
                 ref -> true,
                 server -> false,
-                new OwnServerChanges(false),
+                new OutriderOverrideTracker(false),
                 ref -> false,
                 ref -> false,
                 Set.of());
@@ -254,7 +254,7 @@ class ServerDiffTest {
                 Set.of(),
                 ref -> !ref.equals(A),
                 server -> false,
-                new OwnServerChanges(false),
+                new OutriderOverrideTracker(false),
                 ref -> false,
                 ref -> false,
                 Set.of());

@@ -98,7 +98,7 @@ class ServersAtStartTest {
                 .start()) {
             assertThat(isServed(haproxy)).isFalse();
 
-            haproxy.runtime().say(StartupGate.END);
+            haproxy.runtime().say(StartupTrafficGate.END);
             await().atMost(Duration.ofSeconds(20)).until(() -> isServed(haproxy));
 
             long first = haproxy.read().worker().pid();
@@ -133,7 +133,7 @@ class ServersAtStartTest {
                 .start()) {
             assertThat(answer(haproxy)).contains(" 503");
 
-            haproxy.runtime().say(StartupGate.END);
+            haproxy.runtime().say(StartupTrafficGate.END);
             await().atMost(Duration.ofSeconds(20)).until(() -> answer(haproxy).contains(" 200"));
         }
     }

@@ -10,16 +10,16 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
-import org.bolabaden.outrider.apply.haproxy.desired.RuntimeAddresses;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
+import org.bolabaden.outrider.apply.haproxy.desired.UnresolvedAddressFallback;
 import org.bolabaden.outrider.apply.haproxy.desired.ServersUpAtStartup;
 import org.bolabaden.outrider.apply.haproxy.reload.HaproxyReload;
-import org.bolabaden.outrider.apply.haproxy.sessions.SessionShutdown;
+import org.bolabaden.outrider.apply.haproxy.sessions.NonPrimarySessionCloser;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
-import org.bolabaden.outrider.apply.render.Reload;
+import org.bolabaden.outrider.apply.render.ReloadStrategy;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.plan.Plan;
@@ -31,7 +31,7 @@ import org.bolabaden.outrider.support.process.ProcessRunner;
 public final class SimulatedDriver {
     private final RuntimeSocket socket;
     private final RuntimeApplier applier;
-    private final SessionShutdown cutter;
+    private final NonPrimarySessionCloser cutter;
     private final HaproxyReload reload;
 
     /** One of HAProxy's sockets. */
@@ -63,7 +63,7 @@ public final class SimulatedDriver {
             RuntimeApplier.FirstMeeting meeting,
             ProcessRunner commands,
             boolean proves,
-            Consumer<Reload.Outcome> reloaded) {
+            Consumer<ReloadStrategy.Outcome> reloaded) {
         Ticker ticks = new Ticker() {
             @Override
             public long nanos() {
@@ -77,7 +77,7 @@ public final class SimulatedDriver {
         };
         socket = new RuntimeSocket("simulated", around.worker()::say);
         MasterSocket master = new MasterSocket("simulated", around.master()::say, around.master()::say);
-        cutter = new SessionShutdown(
+        cutter = new NonPrimarySessionCloser(
                 socket,
                 Optional.of(master),
                 Optional.empty(),
@@ -87,8 +87,8 @@ public final class SimulatedDriver {
                 ticks);
         applier = new RuntimeApplier(
                 socket,
-                new ConfigurationFiles(Optional.of(around.configuration()), List.of(around.configuration())),
-                PreviousRunChanges.NONE,
+                new HaproxyConfigLocator(Optional.of(around.configuration()), List.of(around.configuration())),
+                PreviousRunOverrides.NONE,
                 around.events(),
                 ApplierListener.NONE,
                 meeting,
@@ -110,7 +110,7 @@ public final class SimulatedDriver {
     }
 
     /** What makes files live. */
-    public Reload reload() {
+    public ReloadStrategy reload() {
         return reload;
     }
 
@@ -143,7 +143,7 @@ public final class SimulatedDriver {
     /** The plan, with the addresses that HAProxy has. */
     public Plan withAddresses(Plan plan) {
         return applier.actual()
-                .map(actual -> RuntimeAddresses.complete(plan, actual))
+                .map(actual -> UnresolvedAddressFallback.complete(plan, actual))
                 .orElse(plan);
     }
 

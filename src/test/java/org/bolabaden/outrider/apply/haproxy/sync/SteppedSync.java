@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
-import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -43,8 +43,8 @@ final class SteppedSync implements AutoCloseable {
     void start(String state) throws IOException {
         sync = new HaproxyReconciler(
                 new RuntimeSocket(haproxy.socket(), Duration.ofMinutes(1)),
-                new ConfigurationFiles(Optional.of(haproxy.file()), List.of()),
-                PreviousRunChanges.in(Files.createDirectories(directory.resolve(state)), false, _ -> {}),
+                new HaproxyConfigLocator(Optional.of(haproxy.file()), List.of()),
+                PreviousRunOverrides.in(Files.createDirectories(directory.resolve(state)), false, _ -> {}),
                 _ -> {},
                 new ApplierListener() {
                     @Override
@@ -106,7 +106,7 @@ final class SteppedSync implements AutoCloseable {
     }
 
     String notes() {
-        return BackendDifferences.of(sync.comparison().orElseThrow(), Instant.EPOCH)
+        return ConfigMismatchWarnings.of(sync.comparison().orElseThrow(), Instant.EPOCH)
                 .map(Cause::why)
                 .collect(Collectors.joining());
     }

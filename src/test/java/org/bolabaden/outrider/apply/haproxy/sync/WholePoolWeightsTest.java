@@ -84,8 +84,8 @@ class WholePoolWeightsTest {
     @Test
     void aWeightThatHaproxySetAfterOurTimeoutIsOurs() throws IOException {
         startWithASlowServer(HaproxyVersion.V2_6);
-        OwnServerChanges changes = new OwnServerChanges(false);
-        RestoredChanges returning = new RestoredChanges(changes);
+        OutriderOverrideTracker changes = new OutriderOverrideTracker(false);
+        UntrackedOverrideDetector returning = new UntrackedOverrideDetector(changes);
         ServerRef first = new ServerRef("pool", "one");
 
         returning.unanswered(List.of(new Command.SetWeight(first, new Weight(36))));

@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Test;
 class PassiveCheckSignalTest {
     private static final BackendId BACKEND = new BackendId(new ServiceName("a"), new Endpoint("h", 1));
     private static final ServerCounters BEFORE = new ServerCounters(
-            2, 10, 1_000, 5_000, 3, 4, 1, HttpCounters.NONE, SlidingMean.NONE, new ServerFaults(false, 5, 2, 0));
+            2, 10, 1_000, 5_000, 3, 4, 1, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, new ServerErrorStats(false, 5, 2, 0));
 
     @Test
     void risingConnectionErrorsTriggerACheck() {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
                         new ServerCounters(
-                                2, 11, 1_100, 5_500, 4, 4, 1, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE)))
+                                2, 11, 1_100, 5_500, 4, 4, 1, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE)))
                 .contains(PassiveCheckSignal.CONNECT_ERRORS);
     }
 
@@ -32,7 +32,7 @@ class PassiveCheckSignalTest {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
                         new ServerCounters(
-                                2, 11, 1_100, 5_500, 3, 5, 1, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE)))
+                                2, 11, 1_100, 5_500, 3, 5, 1, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE)))
                 .contains(PassiveCheckSignal.RESPONSE_ERRORS);
     }
 
@@ -41,7 +41,7 @@ class PassiveCheckSignalTest {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
                         new ServerCounters(
-                                4, 12, 1_200, 5_000, 3, 4, 1, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE)))
+                                4, 12, 1_200, 5_000, 3, 4, 1, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE)))
                 .contains(PassiveCheckSignal.STALL);
     }
 
@@ -50,19 +50,19 @@ class PassiveCheckSignalTest {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
                         new ServerCounters(
-                                4, 12, 1_200, 5_001, 3, 4, 1, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE)))
+                                4, 12, 1_200, 5_001, 3, 4, 1, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE)))
                 .isEmpty();
     }
 
     @Test
     void aRequestThatHasOnlyJustComeTriggersNoCheck() {
         ServerCounters idle = new ServerCounters(
-                0, 10, 1_000, 5_000, 3, 4, 1, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE);
+                0, 10, 1_000, 5_000, 3, 4, 1, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE);
 
         assertThat(PassiveCheckSignal.between(
                         idle,
                         new ServerCounters(
-                                1, 11, 1_100, 5_000, 3, 4, 1, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE)))
+                                1, 11, 1_100, 5_000, 3, 4, 1, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE)))
                 .isEmpty();
     }
 
@@ -76,7 +76,7 @@ class PassiveCheckSignalTest {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
                         new ServerCounters(
-                                1, 1, 10, 0, 9, 9, 1, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE)))
+                                1, 1, 10, 0, 9, 9, 1, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE)))
                 .isEqualTo(Optional.empty());
     }
 
@@ -99,7 +99,7 @@ class PassiveCheckSignalTest {
 
     @Test
     void aServerThatKeepsTriggeringChecksIsCheckedEverMoreRarely() {
-        PassiveCheckLimit suspicions = new PassiveCheckLimit();
+        TriggeredCheckRateLimiter suspicions = new TriggeredCheckRateLimiter();
         int asked = 0;
         for (long now = 0;
                 now < Duration.ofMinutes(1).toNanos();
@@ -111,11 +111,11 @@ class PassiveCheckSignalTest {
 
     @Test
     void aServerThatWentOutOfRotationIsAskedAtOnceAtItsNextFault() {
-        PassiveCheckLimit suspicions = new PassiveCheckLimit();
+        TriggeredCheckRateLimiter suspicions = new TriggeredCheckRateLimiter();
         ServerCounters failing = new ServerCounters(
-                2, 11, 1_100, 5_500, 4, 4, 1, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE);
+                2, 11, 1_100, 5_500, 4, 4, 1, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE);
         ServerCounters out = new ServerCounters(
-                2, 11, 1_100, 5_500, 4, 4, 0, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE);
+                2, 11, 1_100, 5_500, 4, 4, 0, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE);
         assertThat(suspicions.worthACheck(BACKEND, BEFORE, failing, 0)).isPresent();
         assertThat(suspicions.worthACheck(BACKEND, BEFORE, failing, 1)).isEmpty();
 
@@ -126,7 +126,7 @@ class PassiveCheckSignalTest {
 
     @Test
     void halfAMinuteWithoutATriggerClearsTheRecord() {
-        PassiveCheckLimit suspicions = new PassiveCheckLimit();
+        TriggeredCheckRateLimiter suspicions = new TriggeredCheckRateLimiter();
         assertThat(suspicions.admits(BACKEND, 0)).isTrue();
         assertThat(suspicions.admits(BACKEND, 1)).isFalse();
         long later = Duration.ofSeconds(31).toNanos();

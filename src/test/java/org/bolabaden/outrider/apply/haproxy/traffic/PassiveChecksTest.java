@@ -26,7 +26,7 @@ import org.bolabaden.outrider.apply.haproxy.sync.ApplierListener;
 import org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
 import org.bolabaden.outrider.apply.haproxy.sync.SharedHaproxyPoll;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -98,7 +98,7 @@ class PassiveChecksTest {
     @ParameterizedTest
     @EnumSource
     void onlyOnTheHopAnAnswerOf502ToAPostCountsAsAnError(HaproxyVersion version) throws Exception {
-        String hop = HopBackendNames.ofPool(new ServiceName("shop"), EdgeScheme.HTTPS);
+        String hop = HopBackendNames.ofPool(new ServiceName("shop"), EntryPointScheme.HTTPS);
         int owner = FreePorts.next();
         List<String> pool = List.of("mode http", "server owner 127.0.0.1:" + owner);
         haproxy = opened(HaproxyProcess.of(version)

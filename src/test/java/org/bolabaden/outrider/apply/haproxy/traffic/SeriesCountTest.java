@@ -23,7 +23,7 @@ import org.bolabaden.outrider.apply.haproxy.sync.HaproxyStats;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.verdicts.CheckPacing;
+import org.bolabaden.outrider.health.verdicts.RelaxedIntervalPolicy;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
@@ -33,7 +33,7 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanMetrics;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.report.traffic.RequestMetrics;
-import org.bolabaden.outrider.report.traffic.ServiceTotals;
+import org.bolabaden.outrider.report.traffic.ServiceTrafficTotals;
 import org.bolabaden.outrider.support.observe.PrometheusTextWriter;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.junit.jupiter.api.Test;
@@ -79,7 +79,7 @@ class SeriesCountTest {
                 () -> 0.5,
                 change -> {},
                 new NobodyElsewhere(),
-                CheckPacing.CLOSE,
+                RelaxedIntervalPolicy.CLOSE,
                 OnDemandChecks.NONE);
         board.replace(plan.services().values().stream()
                 .flatMap(service -> service.servers().stream().map(ServerPlan::backend))
@@ -95,7 +95,7 @@ class SeriesCountTest {
         RequestMetrics.write(
                 exposition,
                 plan.services().keySet().stream()
-                        .map(service -> new ServiceTotals(service, RequestCounts.NONE, 0, inHaproxy, true))
+                        .map(service -> new ServiceTrafficTotals(service, RequestCounts.NONE, 0, inHaproxy, true))
                         .toList());
         exposition.flush();
         return out.toString(StandardCharsets.UTF_8)

@@ -32,7 +32,7 @@ import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.traffic.RequestMetrics;
-import org.bolabaden.outrider.report.traffic.ServiceTotals;
+import org.bolabaden.outrider.report.traffic.ServiceTrafficTotals;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.PrometheusTextWriter;
 import org.bolabaden.outrider.support.observe.RequestCounts;
@@ -84,8 +84,8 @@ class TrafficMetricsTest {
     }
 
     private String scraped() {
-        List<ServiceTotals> services = requests.take().entrySet().stream()
-                .map(one -> new ServiceTotals(
+        List<ServiceTrafficTotals> services = requests.take().entrySet().stream()
+                .map(one -> new ServiceTrafficTotals(
                         one.getKey(),
                         totals.merge(one.getKey(), one.getValue().grown(), RequestCounts::plus),
                         0,

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.Ipv6Model;
@@ -19,7 +19,7 @@ import org.bolabaden.outrider.apply.render.model.PreservedConfigModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.apply.render.model.TraefikModel;
-import org.bolabaden.outrider.apply.render.model.TraefikRouters;
+import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +50,7 @@ class RendererTest {
                     "",
                     ""),
             new TraefikModel(
-                    "", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES, "", ""),
+                    "", "", "", false, true, "", true, 1, true, false, TraefikRouterPlan.OFFERED_MIDDLEWARES, "", ""),
             List.of(),
             List.of(),
             List.of(),
@@ -258,6 +258,6 @@ class RendererTest {
     void whatABuiltInTemplateRenderedIsKnownByItsFirstLine(String name) throws TemplateException {
         String text = new Renderer().render(NodeSettings.Template.BUILTIN + name, MODEL);
 
-        assertThat(OutputCheck.isOurs(text)).isTrue();
+        assertThat(RenderedConfigCheck.isOurs(text)).isTrue();
     }
 }

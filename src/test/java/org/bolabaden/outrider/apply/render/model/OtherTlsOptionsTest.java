@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.routes.HopSecrets;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.junit.jupiter.api.Test;
 
 /** Outrider's catch-all and its refusing routers, beside hosts that have other TLS options than the default ones. */
@@ -28,9 +28,9 @@ class OtherTlsOptionsTest {
             new NodeForwardingConfig(
                     Optional.empty(),
                     List.of(new NodeForwardingConfig.Closed(
-                            new ClaimedHost("shop.example.org"),
+                            new HostNameOrWildcard("shop.example.org"),
                             SHOP,
-                            EdgeScheme.HTTPS,
+                            EntryPointScheme.HTTPS,
                             9,
                             Optional.of("modern@file"))),
                     List.of(),
@@ -48,7 +48,7 @@ class OtherTlsOptionsTest {
             NodeSettings.Traefik.DEFAULT.api(),
             List.of());
 
-    private static TraefikRouters traefik(String release, String inherited) {
+    private static TraefikRouterPlan traefik(String release, String inherited) {
         EntryPointTls secure = new EntryPointTls(
                 "websecure",
                 inherited,
@@ -58,7 +58,7 @@ class OtherTlsOptionsTest {
                 Map.of("panel.example.org", "staff@file"),
                 List.of(),
                 List.of("open.example.org"));
-        return new TraefikRouters(
+        return new TraefikRouterPlan(
                 TraefikVersion.parse(release),
                 true,
                 true,
@@ -70,7 +70,7 @@ class OtherTlsOptionsTest {
                 List.of(),
                 Set.of(),
                 Map.of(),
-                new RuleFormSelector(List.of(secure), TraefikVersion.parse(release)));
+                new HostRuleStyleSelector(List.of(secure), TraefikVersion.parse(release)));
     }
 
     private static HopModel.Refusal refusal(String release) {
@@ -81,7 +81,7 @@ class OtherTlsOptionsTest {
 
     @Test
     void theCatchAllLeavesOutTheHostsForWhichTraefikWouldAnswer421() {
-        Rule except = Rule.asWritten(CatchAllReach.of(INHERITING, traefik("3.7.13", "default"), REFUSING)
+        Rule except = Rule.asWritten(CatchAllHostScope.of(INHERITING, traefik("3.7.13", "default"), REFUSING)
                 .except());
 
         assertThat(List.of("panel.example.org", "shop.example.org")).allMatch(except::mayTake);
@@ -90,11 +90,11 @@ class OtherTlsOptionsTest {
 
     @Test
     void aCatchAllThatWouldInheritOtherOptionsIsWrittenOnlyForAnOlderTraefik() {
-        assertThat(CatchAllReach.of(INHERITING, traefik("3.7.13", "modern@file"), REFUSING)
+        assertThat(CatchAllHostScope.of(INHERITING, traefik("3.7.13", "modern@file"), REFUSING)
                         .any())
                 .isFalse();
-        assertThat(CatchAllReach.of(INHERITING, traefik("3.7.1", "modern@file"), REFUSING))
-                .isEqualTo(new CatchAllReach(true, ""));
+        assertThat(CatchAllHostScope.of(INHERITING, traefik("3.7.1", "modern@file"), REFUSING))
+                .isEqualTo(new CatchAllHostScope(true, ""));
     }
 
     @Test

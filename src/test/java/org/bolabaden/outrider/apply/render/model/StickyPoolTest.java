@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.settings.PoolRules;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
@@ -33,7 +33,7 @@ class StickyPoolTest {
         BackendVerdict up = new BackendVerdict(Status.UP, Instant.EPOCH, "up", Optional.empty());
         Map<BackendId, BackendVerdict> verdicts =
                 registry.backends().stream().collect(Collectors.toMap(Backend::id, _ -> up));
-        Plan plan = Planner.plan(1, PlanInput.judged(registry, PoolRules.DEFAULT, verdicts, Instant.EPOCH))
+        Plan plan = Planner.plan(1, PlanInput.judged(registry, LoadBalancingSettings.DEFAULT, verdicts, Instant.EPOCH))
                 .plan();
 
         PoolModel pool = TemplateModelBuilder.of("1", "1", files.settings(), plan, true)

@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Balance;
-import org.bolabaden.outrider.config.registry.PrimarySource;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
+import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -66,10 +66,10 @@ class TemplateModelBuilderTest {
         return new ServicePlan(
                 new Service(
                         new ServiceName(name),
-                        Section.HTTP,
+                        ServicesYamlSection.HTTP,
                         aliases,
                         OptionalInt.empty(),
-                        Balance.ROUNDROBIN,
+                        BalanceAlgorithm.ROUNDROBIN,
                         Optional.empty(),
                         Optional.empty(),
                         List.of(),
@@ -162,12 +162,12 @@ class TemplateModelBuilderTest {
         return new ServicePlan(
                 new Service(
                         new ServiceName("redis"),
-                        Section.TCP,
+                        ServicesYamlSection.TCP,
                         List.of(),
                         OptionalInt.of(6379),
-                        Balance.ROUNDROBIN,
+                        BalanceAlgorithm.ROUNDROBIN,
                         Optional.empty(),
-                        Optional.of(new PrimarySource.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF)),
+                        Optional.of(new PrimaryDetectionMethod.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF)),
                         List.of(),
                         List.of(),
                         Stream.of(servers).map(ServerPlan::backend).toList(),

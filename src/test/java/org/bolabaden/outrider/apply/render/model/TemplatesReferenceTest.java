@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The model is a public interface: docs/reference/templates.md names all of it. */
 class TemplatesReferenceTest {
     static Stream<Class<?>> parts() {
-        return Stream.of(ModelPart.class.getPermittedSubclasses());
+        return Stream.of(DocumentedTemplateType.class.getPermittedSubclasses());
     }
 
     @ParameterizedTest

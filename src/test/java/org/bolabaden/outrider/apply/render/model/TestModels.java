@@ -51,7 +51,7 @@ public final class TestModels {
                         "",
                         ""),
                 new TraefikModel(
-                        "", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES, "", ""),
+                        "", "", "", false, true, "", true, 1, true, false, TraefikRouterPlan.OFFERED_MIDDLEWARES, "", ""),
                 http,
                 tcp,
                 List.of(),
@@ -89,8 +89,8 @@ public final class TestModels {
                         null,
                         "",
                         0,
-                        RuleForm.BY_NAME,
-                        RuleForm.BY_NAME),
+                        HostRuleStyle.BY_NAME,
+                        HostRuleStyle.BY_NAME),
                 SiteModel.PLAIN);
     }
 }

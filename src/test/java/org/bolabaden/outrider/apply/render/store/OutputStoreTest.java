@@ -40,7 +40,7 @@ class OutputStoreTest {
     void whatIsSavedIsReadByTheNextProcess() {
         RenderedOutput text = rendered("text", "structure");
         OutputStore store = store();
-        OutputRecord record = store.keep(OutputRecord.NONE, text)
+        RenderedFileState record = store.keep(RenderedFileState.NONE, text)
                 .wrote(text, Instant.EPOCH)
                 .aboutToWrite(rendered("next", "structure"))
                 .live(Optional.of("mark"));
@@ -57,19 +57,19 @@ class OutputStoreTest {
 
     @Test
     void outputsOfTheSameNameAreKeptApart() {
-        store().save(OUTPUT, OutputRecord.NONE.live(Optional.of("one")));
+        store().save(OUTPUT, RenderedFileState.NONE.live(Optional.of("one")));
 
-        assertThat(store().record(Path.of("/opt/haproxy.cfg"))).isEqualTo(OutputRecord.NONE);
+        assertThat(store().record(Path.of("/opt/haproxy.cfg"))).isEqualTo(RenderedFileState.NONE);
     }
 
     @Test
     void aDamagedRecordIsToldAndTheHistoryStays() throws IOException {
         OutputStore store = store();
-        store.save(OUTPUT, store.keep(OutputRecord.NONE, rendered("text", "structure")));
+        store.save(OUTPUT, store.keep(RenderedFileState.NONE, rendered("text", "structure")));
         Path home = store.history(OUTPUT).getFirst().getParent();
         Files.writeString(home.resolve("record.json"), "{half");
 
-        OutputRecord record = store().record(OUTPUT);
+        RenderedFileState record = store().record(OUTPUT);
 
         assertThat(record.known()).isFalse();
         assertThat(record.history()).extracting(HistoryEntry::file).containsExactly("0001-2026-11-22T21-00-00Z.cfg");
@@ -80,7 +80,7 @@ class OutputStoreTest {
     @Test
     void aDamagedHistoryFileIsNotTakenForTheLastGoodOne() throws IOException {
         OutputStore store = store();
-        OutputRecord record = store.keep(OutputRecord.NONE, rendered("one", "first"));
+        RenderedFileState record = store.keep(RenderedFileState.NONE, rendered("one", "first"));
         record = store.keep(record, rendered("two", "second"));
         store.save(OUTPUT, record);
         Files.writeString(store.history(OUTPUT).getFirst(), "tw");
@@ -95,7 +95,7 @@ class OutputStoreTest {
     @Test
     void ourNewestIsNotPushedOutByEditsOfOthers() {
         OutputStore store = store();
-        OutputRecord record = store.keep(OutputRecord.NONE, rendered("ours", "structure"));
+        RenderedFileState record = store.keep(RenderedFileState.NONE, rendered("ours", "structure"));
         for (int i = 0; i < 20; i++) {
             record = store.keep(record, OUTPUT, FileContent.of("edit " + i));
             record = store.keep(record, OUTPUT, FileContent.of("edit " + i));
@@ -129,7 +129,7 @@ class OutputStoreTest {
     void aFailedWriteIsRepeatedOnceTheDirectoryIsWritable() throws IOException {
         Path late = Files.writeString(directory.resolve("file"), "");
         OutputStore store = new OutputStore(late, events::add, Instant::now);
-        OutputRecord record = OutputRecord.NONE.live(Optional.of("mark"));
+        RenderedFileState record = RenderedFileState.NONE.live(Optional.of("mark"));
         store.withLock(() -> {
             store.save(OUTPUT, record);
             return "";
@@ -147,7 +147,7 @@ class OutputStoreTest {
     @Test
     void whatACrashLeftOfAnyContentIsCleanedAwayByTheNext() throws IOException {
         OutputStore store = store();
-        OutputRecord record = store.keep(OutputRecord.NONE, rendered("one", "structure"));
+        RenderedFileState record = store.keep(RenderedFileState.NONE, rendered("one", "structure"));
         Path left = Files.writeString(homeOf(record).resolve(".0009-x.cfg.outrider-123.new"), "half");
 
         store.keep(record, rendered("two", "other"));
@@ -155,7 +155,7 @@ class OutputStoreTest {
         assertThat(left).doesNotExist();
     }
 
-    private Path homeOf(OutputRecord record) throws IOException {
+    private Path homeOf(RenderedFileState record) throws IOException {
         try (Stream<Path> all = Files.walk(directory)) {
             return all.filter(file -> file.endsWith(record.history().getFirst().file()))
                     .findFirst()

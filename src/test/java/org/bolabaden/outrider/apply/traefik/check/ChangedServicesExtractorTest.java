@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -43,7 +43,7 @@ class ChangedServicesExtractorTest {
     private List<String> problems(DynamicConfigurationCheck check, String text) {
         Path output = directory.resolve("dynamic/http.yaml");
         return check.problems(List.of(
-                new Candidate(new Template("builtin:traefik-http", output, List.of(), List.of()), output, text)));
+                new CandidateConfigFile(new Template("builtin:traefik-http", output, List.of(), List.of()), output, text)));
     }
 
     private static String services(String... names) {

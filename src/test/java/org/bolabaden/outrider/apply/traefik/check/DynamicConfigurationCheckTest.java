@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,9 +26,9 @@ class DynamicConfigurationCheckTest {
         return directory.resolve(name);
     }
 
-    private Candidate candidate(String name, String text) {
+    private CandidateConfigFile candidate(String name, String text) {
         Template template = new Template("builtin:traefik-http", output(name), List.of(), List.of());
-        return new Candidate(template, output("." + name + ".new"), text);
+        return new CandidateConfigFile(template, output("." + name + ".new"), text);
     }
 
     private List<String> problems(String text) {
@@ -73,7 +73,7 @@ class DynamicConfigurationCheckTest {
 
     @Test
     void candidatesReferToEachOther() {
-        List<Candidate> both = List.of(
+        List<CandidateConfigFile> both = List.of(
                 candidate("a.yaml", "http:\n  routers:\n    r: {rule: Host(`a`), service: x}\n"),
                 candidate("b.yaml", "http:\n  services:\n    x: {loadBalancer: {servers: [{url: 'http://a'}]}}\n"));
 
@@ -122,7 +122,7 @@ class DynamicConfigurationCheckTest {
         Template template = new Template("builtin:haproxy-tcp", output("haproxy.cfg"), List.of(), List.of());
 
         assertThat(new DynamicConfigurationCheck()
-                        .problems(List.of(new Candidate(template, output(".x"), "not YAML: ["))))
+                        .problems(List.of(new CandidateConfigFile(template, output(".x"), "not YAML: ["))))
                 .isEmpty();
     }
 

@@ -7,16 +7,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
 import org.bolabaden.outrider.apply.traefik.Renderings;
 import org.bolabaden.outrider.apply.traefik.Renderings.ServiceBuilder;
 import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
-import org.bolabaden.outrider.config.registry.Balance;
+import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.CachePolicy;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
-import org.bolabaden.outrider.config.registry.checks.StatusRanges;
+import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +32,7 @@ class TemplateTest {
         String text = renderings.text();
         Template template = new Template("builtin:traefik-http", Path.of("nowhere", "out.yaml"), List.of(), List.of());
         assertThat(new DynamicConfigurationCheck()
-                        .problems(List.of(new Candidate(template, Path.of("nowhere", ".x"), text))))
+                        .problems(List.of(new CandidateConfigFile(template, Path.of("nowhere", ".x"), text))))
                 .isEmpty();
         FileFindings findings = new FileFindings(template.output());
         return TraefikYamlReader.read(text, findings)
@@ -187,7 +187,7 @@ class TemplateTest {
         Check check = new Check.Http(
                 common,
                 new Check.Http.Request("GET", "/", Optional.empty(), Map.of()),
-                Check.Http.Expectation.of(StatusRanges.DEFAULT, Optional.empty()),
+                Check.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.empty()),
                 Optional.empty(),
                 HttpVersion.HTTP_1_1);
 
@@ -200,7 +200,7 @@ class TemplateTest {
         Check check = new Check.Http(
                 new Check.Common(ServiceBuilder.schedule()),
                 new Check.Http.Request("GET", "/", Optional.empty(), Map.of()),
-                Check.Http.Expectation.of(StatusRanges.parse(status), Optional.empty()),
+                Check.Http.Expectation.of(HttpStatusRanges.parse(status), Optional.empty()),
                 Optional.empty(),
                 HttpVersion.HTTP_1_1);
         Table http = read(node1().with(app().check(check).peer(80)).up(backend -> false));
@@ -221,7 +221,7 @@ class TemplateTest {
                 new UpstreamTls(Optional.of(Path.of("/etc/it's \"{{ca}}\".pem")), Optional.of("inside.example.org"));
         Table http = read(node1().entryPoints("web", "websecure", "letsencrypt")
                 .with(app().aliases("a.example.org", "B.example.org")
-                        .balance(Balance.LEASTCONN)
+                        .balance(BalanceAlgorithm.LEASTCONN)
                         .cache(CachePolicy.Scope.STATIC, Duration.ofMinutes(10))
                         .tls(tls)
                         .local(80)

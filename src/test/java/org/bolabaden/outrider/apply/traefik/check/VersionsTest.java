@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
 import org.bolabaden.outrider.apply.traefik.Renderings;
-import org.bolabaden.outrider.config.registry.Balance;
+import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class VersionsTest {
         Template template = new Template(input, Path.of("traefik", "out.yaml"), validate, List.of());
         return new DynamicConfigurationCheck(
                         () -> new TraefikDialect(TraefikVersion.parse(version).orElseThrow(), false), Set::of)
-                .problems(List.of(new Candidate(template, Path.of("traefik", ".x"), text)));
+                .problems(List.of(new CandidateConfigFile(template, Path.of("traefik", ".x"), text)));
     }
 
     private static List<String> problems(String version, String text) {
@@ -72,7 +72,7 @@ class VersionsTest {
         String text = BALANCER.formatted("strategy: leasttime");
 
         assertThat(new DynamicConfigurationCheck(() -> TraefikDialect.USUAL, Set::of)
-                        .problems(List.of(new Candidate(template, Path.of("traefik", ".x"), text))))
+                        .problems(List.of(new CandidateConfigFile(template, Path.of("traefik", ".x"), text))))
                 .isEmpty();
     }
 
@@ -83,7 +83,7 @@ class VersionsTest {
                 .passiveChecks()
                 .version(version)
                 .with(Renderings.service("app.example.org")
-                        .balance(Balance.LEASTCONN)
+                        .balance(BalanceAlgorithm.LEASTCONN)
                         .local(80)
                         .peer(81)
                         .edge("https://app.node2.example.org"))

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.cli.importing.Import;
+import org.bolabaden.outrider.cli.importing.ServiceImporter;
 import org.bolabaden.outrider.cli.importing.TraefikOriginal;
 import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -172,7 +172,7 @@ class TraefikImportTest {
                 .toList();
 
         assertThat(ServicesYamlWriter.of(
-                        new Import("node1", RunningRouters.NONE).ofContainers(replicas), Registry.EMPTY))
+                        new ServiceImporter("node1", RunningTraefikConfig.NONE).ofContainers(replicas), Registry.EMPTY))
                 .contains("backends: [\"node1:8081\", \"node1:8082\"]")
                 .doesNotContain(CLOSED);
     }
@@ -203,8 +203,8 @@ class TraefikImportTest {
                         """)
                 .start()) {
             traefik.awaitRouter("shop");
-            RunningRouters running = RunningRouters.read(TraefikApi.at(URI.create(traefik.apiUrl()))::list);
-            String text = ServicesYamlWriter.of(new Import("node1", running).ofContainers(List.of()), Registry.EMPTY);
+            RunningTraefikConfig running = RunningTraefikConfig.read(TraefikApi.at(URI.create(traefik.apiUrl()))::list);
+            String text = ServicesYamlWriter.of(new ServiceImporter("node1", running).ofContainers(List.of()), Registry.EMPTY);
 
             assertThat(text)
                     .contains("basic_auth", "forward_auth", "strip_path", "5/1s", "5kB")

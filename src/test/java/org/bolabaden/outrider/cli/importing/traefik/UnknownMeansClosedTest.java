@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.bolabaden.outrider.cli.importing.Import;
+import org.bolabaden.outrider.cli.importing.ServiceImporter;
 import org.bolabaden.outrider.cli.importing.TraefikOriginal;
 import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -101,7 +101,7 @@ class UnknownMeansClosedTest {
         plantEverywhere(
                 LABELS,
                 tree -> ServicesYamlWriter.of(
-                        new Import("node1", RunningRouters.NONE)
+                        new ServiceImporter("node1", RunningTraefikConfig.NONE)
                                 .ofContainers(List.of(new Container(
                                         "shop",
                                         "shop",
@@ -131,9 +131,9 @@ class UnknownMeansClosedTest {
                 http/services: [{name: shop@file, loadBalancer: {servers: [{url: "http://10.8.0.1:80"}]}}]
                 """,
                 tree -> ServicesYamlWriter.of(
-                        new Import(
+                        new ServiceImporter(
                                         "node1",
-                                        RunningRouters.read(path ->
+                                        RunningTraefikConfig.read(path ->
                                                 tree.path(path).valueStream().toList()))
                                 .ofContainers(List.of()),
                         Registry.EMPTY));

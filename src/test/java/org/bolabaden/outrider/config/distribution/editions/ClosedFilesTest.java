@@ -98,10 +98,10 @@ class ClosedFilesTest {
     @Test
     void aNewFileFromAReleaseThatNamesNoReadersIsClosedToOtherUsers() throws IOException {
         alder.note();
-        RegistryVersionFiles sent = RegistryVersionCodec.read(alder.replica().text());
+        RegistryVersionBundle sent = RegistryVersionCodec.read(alder.replica().text());
 
         birch.accept(RegistryVersionCodec.write(
-                new RegistryVersionFiles(sent.edition(), sent.lineage(), sent.source(), sent.contents(), Map.of())));
+                new RegistryVersionBundle(sent.edition(), sent.lineage(), sent.source(), sent.contents(), Map.of())));
         birch.replica().finish(birch.settings());
 
         assertThat(mode(birch, INCLUDE)).isEqualTo("rw-r-----");

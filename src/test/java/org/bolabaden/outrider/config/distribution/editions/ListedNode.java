@@ -14,14 +14,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.distribution.editions.ListedFleet.Planted;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.KnownNodes;
+import org.bolabaden.outrider.config.registry.ObservedNodeAddresses;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.running.ChangeGuard;
+import org.bolabaden.outrider.config.registry.running.RegistryChangeGuard;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
-import org.bolabaden.outrider.config.registry.running.RegistryStage;
+import org.bolabaden.outrider.config.registry.running.RegistryReloadStage;
 import org.bolabaden.outrider.config.registry.running.SuspiciousChange;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -32,7 +32,7 @@ import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.PeerAdmission;
 import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.health.drain.LocalDrains;
-import org.bolabaden.outrider.health.verdicts.StatusSummary;
+import org.bolabaden.outrider.health.verdicts.BackendStatusSummary;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.observe.Event;
@@ -58,7 +58,7 @@ final class ListedNode implements ReplicationPeers {
     private boolean running;
     private Peers peers;
     private Membership membership;
-    private RegistryStage registry;
+    private RegistryReloadStage registry;
     private RegistryReplicationStage editions;
 
     ListedNode(ListedFleet fleet, Path directory, String name, String address, String services) throws IOException {
@@ -83,16 +83,16 @@ final class ListedNode implements ReplicationPeers {
                     new Membership.Inputs(() -> peers, () -> Set.of(address), Runnable::run, () -> {}),
                     events::add,
                     fleet::now);
-            RegistryReplica replica = new RegistryReplica(files, state);
-            ChangeGuard guard = earlier || fleet.has(Planted.NOTHING_IS_HELD)
-                    ? ChangeGuard.NONE
+            LocalRegistryReplica replica = new LocalRegistryReplica(files, state);
+            RegistryChangeGuard guard = earlier || fleet.has(Planted.NOTHING_IS_HELD)
+                    ? RegistryChangeGuard.NONE
                     : new HarmfulEditGuard(replica, () -> true, membership::known);
-            registry = new RegistryStage(
+            registry = new RegistryReloadStage(
                     files,
                     new RegistryHistory(files, state, events::add),
                     fleet::now,
                     events::add,
-                    new RegistryStage.Start(settings, Optional.empty(), false, guard),
+                    new RegistryReloadStage.Start(settings, Optional.empty(), false, guard),
                     Runnable::run);
             editions = new RegistryReplicationStage(
                     files, replica, registry, () -> true, this, write -> reload(write.getAsBoolean()), events::add);
@@ -177,7 +177,7 @@ final class ListedNode implements ReplicationPeers {
                         inForce(),
                         fleet.now(),
                         Optional.empty(),
-                        StatusSummary.of(inForce(), Map.of()),
+                        BackendStatusSummary.of(inForce(), Map.of()),
                         LocalDrains.NONE,
                         Map.of(),
                         peers)
@@ -200,8 +200,8 @@ final class ListedNode implements ReplicationPeers {
     }
 
     @Override
-    public KnownNodes known() {
-        return earlier ? KnownNodes.NONE : membership.known();
+    public ObservedNodeAddresses known() {
+        return earlier ? ObservedNodeAddresses.NONE : membership.known();
     }
 
     @Override
@@ -219,11 +219,11 @@ final class ListedNode implements ReplicationPeers {
     }
 
     private String offered() throws IOException {
-        RegistryVersionFiles own = RegistryVersionCodec.read(editions.textForPeer());
+        RegistryVersionBundle own = RegistryVersionCodec.read(editions.textForPeer());
         VersionAncestry lineage =
                 earlier ? new VersionAncestry(own.lineage().ancestors(), Optional.empty(), false) : own.lineage();
         return RegistryVersionCodec.write(
-                new RegistryVersionFiles(own.edition(), lineage, own.source(), own.contents(), own.readers()));
+                new RegistryVersionBundle(own.edition(), lineage, own.source(), own.contents(), own.readers()));
     }
 
     Registry inForce() {

@@ -20,7 +20,7 @@ final class ReplicaNode {
     final Path etc;
     private final Path state;
     private final ConfigurationDirectory files;
-    private RegistryReplica replica;
+    private LocalRegistryReplica replica;
 
     ReplicaNode(Path directory, String services) throws IOException {
         etc = Files.createDirectories(directory.resolve("etc"));
@@ -37,10 +37,10 @@ final class ReplicaNode {
     }
 
     void restart() {
-        replica = new RegistryReplica(files, state);
+        replica = new LocalRegistryReplica(files, state);
     }
 
-    RegistryReplica replica() {
+    LocalRegistryReplica replica() {
         return replica;
     }
 
@@ -68,7 +68,7 @@ final class ReplicaNode {
     }
 
     void accept(String text) throws IOException {
-        Optional<RegistryReplica.Offer> offer = replica.tryOut(text, settings());
+        Optional<LocalRegistryReplica.Offer> offer = replica.tryOut(text, settings());
         if (offer.isPresent()) {
             replica.accept(offer.get());
         }

@@ -27,8 +27,8 @@ class RegexTest {
                     .mapToObj(at -> PIECES[at])
                     .collect(Collectors.joining("", "(", "){5}"));
             try {
-                if (RegexSize.of(text) <= RegexSize.MAX) {
-                    assertThat(RegexSize.of(text))
+                if (RegexSizeEstimator.of(text) <= RegexSizeEstimator.MAX) {
+                    assertThat(RegexSizeEstimator.of(text))
                             .as(text)
                             .isGreaterThanOrEqualTo(Pattern.compile(text).programSize());
                     compiled++;

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.services.SiteSchema;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.PoolRules;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
@@ -117,7 +117,7 @@ public final class GeneratedRegistries {
                         seed,
                         PlanInput.judged(
                                 registry,
-                                PoolRules.DEFAULT,
+                                LoadBalancingSettings.DEFAULT,
                                 verdicts,
                                 primaries(registry, random),
                                 Drains.NONE,

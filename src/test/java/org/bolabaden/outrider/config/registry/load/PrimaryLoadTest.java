@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Balance;
-import org.bolabaden.outrider.config.registry.PrimarySource;
+import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
+import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.Service;
@@ -115,7 +115,7 @@ class PrimaryLoadTest {
         for (String written : new String[] {"NODE1", "'node1:6379'"}) {
             assertThat(service(registry("    primary: " + written, BACKENDS), "redis")
                             .primary())
-                    .contains(new PrimarySource.Named(
+                    .contains(new PrimaryDetectionMethod.Named(
                             new BackendId(new ServiceName("redis"), new Endpoint("node1", 6379))));
         }
     }
@@ -123,14 +123,14 @@ class PrimaryLoadTest {
     @Test
     void aPrimaryThatIsAskedForIsAskedAsTheCheckAsks() throws ConfigurationException {
         assertThat(service(registry("    primary: role", BACKENDS), "redis").primary())
-                .contains(new PrimarySource.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF));
+                .contains(new PrimaryDetectionMethod.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF));
         for (String check : new String[] {
             "{type: redis, user: app, password_file: p, tls: true}",
             "{all: [{type: tcp}, {type: redis, user: app, password_file: p, tls: true}]}"
         }) {
             assertThat(service(registry("    primary: role", "    check: " + check, BACKENDS), "redis")
                             .primary())
-                    .contains(new PrimarySource.ByRole(Optional.of(login("app", "p")), HealthCheckTlsSettings.ON));
+                    .contains(new PrimaryDetectionMethod.ByRole(Optional.of(login("app", "p")), HealthCheckTlsSettings.ON));
         }
     }
 
@@ -153,7 +153,7 @@ class PrimaryLoadTest {
         assertThat(service(registry, "redis").readsOf()).isEmpty();
         assertThat(reads.primary()).isEmpty();
         assertThat(reads.port()).isEqualTo(OptionalInt.of(6380));
-        assertThat(reads.balance()).isEqualTo(Balance.LEASTCONN);
+        assertThat(reads.balance()).isEqualTo(BalanceAlgorithm.LEASTCONN);
         assertThat(reads.backends())
                 .map(backend -> backend.id().toString())
                 .containsExactly("redis-ro/node1:6379", "redis-ro/node2:6379");

@@ -18,9 +18,9 @@ import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.Check.Http;
 import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
-import org.bolabaden.outrider.config.registry.checks.HeaderValue;
+import org.bolabaden.outrider.config.registry.checks.ExpectedHeaderValue;
 import org.bolabaden.outrider.config.registry.checks.Regex;
-import org.bolabaden.outrider.config.registry.checks.StatusRanges;
+import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.TcpExpectation;
 import org.bolabaden.outrider.config.registry.values.MaintenanceWindow;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -62,7 +62,7 @@ class RegistryLoadTest {
                 .containsEntry("/ready", "true")
                 .containsEntry("/nodes", "3");
         assertThat(http.expect().bodyRegex()).contains(new Regex("v[0-9]+"));
-        assertThat(http.expect().identity()).containsEntry("X-Service", new HeaderValue.Matching(new Regex("^shop")));
+        assertThat(http.expect().identity()).containsEntry("X-Service", new ExpectedHeaderValue.Matching(new Regex("^shop")));
         assertThat(http.tls()).contains(HealthCheckTlsSettings.ON);
     }
 
@@ -151,7 +151,7 @@ class RegistryLoadTest {
         assertThat(files.service("b").backends().getFirst().check()).isEqualTo(new Check.Tcp(http.schedule()));
         assertThat(files.service("c").backends().getFirst().check()).isInstanceOfSatisfying(Http.class, c -> {
             assertThat(c.request().path()).isEqualTo("/all");
-            assertThat(c.expect().status()).isEqualTo(StatusRanges.DEFAULT);
+            assertThat(c.expect().status()).isEqualTo(HttpStatusRanges.DEFAULT);
         });
     }
 
@@ -166,12 +166,12 @@ class RegistryLoadTest {
                 "  b.example.org: {check: {path: /_healthz}, backends: [{host: node1, port: 80}]}",
                 "  c.example.org: {check: {expect: {body: ok}}, backends: [{host: node1, port: 80}]}");
 
-        assertThat(status("a.example.org")).isEqualTo(StatusRanges.ANY_ANSWER);
-        assertThat(status("b.example.org")).isEqualTo(StatusRanges.DEFAULT);
-        assertThat(status("c.example.org")).isEqualTo(StatusRanges.DEFAULT);
+        assertThat(status("a.example.org")).isEqualTo(HttpStatusRanges.ANY_ANSWER);
+        assertThat(status("b.example.org")).isEqualTo(HttpStatusRanges.DEFAULT);
+        assertThat(status("c.example.org")).isEqualTo(HttpStatusRanges.DEFAULT);
     }
 
-    private StatusRanges status(String service) throws ConfigurationException {
+    private HttpStatusRanges status(String service) throws ConfigurationException {
         return ((Http) files.service(service).backends().getFirst().check())
                 .expect()
                 .status();

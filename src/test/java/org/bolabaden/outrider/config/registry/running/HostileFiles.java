@@ -207,7 +207,7 @@ public final class HostileFiles {
     private static Target pin(Path directory) {
         return Target.refusing("pin", IOException.class, input -> {
                     Path file = Files.write(directory.resolve("pin.json"), input);
-                    return Reading.of(PinFile.read(file).isPresent());
+                    return Reading.of(RollbackPinFile.read(file).isPresent());
                 })
                 .by(new JsonGrammar());
     }

@@ -23,7 +23,7 @@ final class RegistryFixture {
     Instant now = Instant.parse("2026-01-31T12:00:00Z");
 
     private final ConfigurationDirectory files;
-    private Optional<RegistryStage> stage = Optional.empty();
+    private Optional<RegistryReloadStage> stage = Optional.empty();
 
     RegistryFixture(Path directory) {
         this.directory = directory;
@@ -72,18 +72,18 @@ final class RegistryFixture {
     }
 
     /** A new process on the same directory; events begin anew. */
-    RegistryStage start() throws ConfigurationException {
+    RegistryReloadStage start() throws ConfigurationException {
         return start(false);
     }
 
-    RegistryStage start(boolean force) throws ConfigurationException {
+    RegistryReloadStage start(boolean force) throws ConfigurationException {
         events.clear();
-        RegistryStage started = new RegistryStage(
+        RegistryReloadStage started = new RegistryReloadStage(
                 files,
                 history(),
                 () -> now,
                 events::add,
-                new RegistryStage.Start(files.settings(), Optional.empty(), force),
+                new RegistryReloadStage.Start(files.settings(), Optional.empty(), force),
                 Runnable::run);
         stage = Optional.of(started);
         return started;

@@ -20,7 +20,7 @@ class RegistryRollbackTest {
     Path directory;
 
     RegistryFixture fixture;
-    RegistryStage stage;
+    RegistryReloadStage stage;
 
     @BeforeEach
     void threeRegistriesRanOneAfterTheOther() throws ConfigurationException {

@@ -26,7 +26,7 @@ class StoredRegistryTest {
                 "pinned.json",
                 scratch,
                 (from, to) ->
-                        PinFile.read(from.resolve("pinned.json")).orElseThrow().write(to.resolve("pinned.json")));
+                        RollbackPinFile.read(from.resolve("pinned.json")).orElseThrow().write(to.resolve("pinned.json")));
     }
 
     @ParameterizedTest
@@ -40,7 +40,7 @@ class StoredRegistryTest {
     void aPinThatLacksAKeyIsRefused(String content) throws IOException {
         Path file = Files.writeString(scratch.resolve("pinned.json"), content);
 
-        assertThatThrownBy(() -> PinFile.read(file)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> RollbackPinFile.read(file)).isInstanceOf(IOException.class);
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.settings.RegistryRights;
+import org.bolabaden.outrider.config.registry.settings.ServicesYamlPermissions;
 import org.bolabaden.outrider.support.names.HostName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** These tests resolve no name and open no connection. */
 class LoopbackTest {
-    private static final RegistryRights WITHOUT = RegistryRights.NOTHING;
+    private static final ServicesYamlPermissions WITHOUT = ServicesYamlPermissions.NOTHING;
 
     @ParameterizedTest
     @ValueSource(
@@ -74,14 +74,14 @@ class LoopbackTest {
     })
     void aNameThatLeadsHereIsNobodysButThisNodesOwn(boolean own, String found, String used) {
         assertThat(WITHOUT.mayUse(own, addresses(found))).isEqualTo(addresses(used));
-        assertThat(RegistryRights.EVERYTHING.mayUse(own, addresses(found))).isEqualTo(addresses(found));
+        assertThat(ServicesYamlPermissions.EVERYTHING.mayUse(own, addresses(found))).isEqualTo(addresses(found));
     }
 
     @ParameterizedTest
     @CsvSource({"10.8.0.1, true", "127.0.1.1, true", "10.8.0.1 127.0.0.1, false", "::1, false"})
     void aProxyThatTakesAnyOfThemMustMeetNoneThatMayNotBeUsed(String found, boolean fit) {
         assertThat(WITHOUT.mayBeTaken(addresses(found))).isEqualTo(fit);
-        assertThat(RegistryRights.EVERYTHING.mayBeTaken(addresses(found))).isTrue();
+        assertThat(ServicesYamlPermissions.EVERYTHING.mayBeTaken(addresses(found))).isTrue();
     }
 
     private static List<InetAddress> addresses(String words) {

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.Balance;
+import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.Check.Http;
@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
 import org.bolabaden.outrider.config.registry.checks.TcpExpectation;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
-import org.bolabaden.outrider.config.registry.load.settings.RepositoryAddress;
+import org.bolabaden.outrider.config.registry.load.settings.GitUrlValidator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -181,7 +181,7 @@ class ErrorHintsTest {
         "git@example.org:${NAME}.git, has a variable"
     })
     void aVariableInARepositoryIsRefused(String repository, String remedy) {
-        assertThat(RepositoryAddress.fault(repository).orElse("")).contains(remedy);
+        assertThat(GitUrlValidator.fault(repository).orElse("")).contains(remedy);
     }
 
     @Test
@@ -261,7 +261,7 @@ class ErrorHintsTest {
         assertThat(service("    balance: LEASTCONN", "    check: {type: HTTP}", "    backends: [node1:80]")
                         .service("a.example.org")
                         .balance())
-                .isEqualTo(Balance.LEASTCONN);
+                .isEqualTo(BalanceAlgorithm.LEASTCONN);
     }
 
     @Test
@@ -285,7 +285,7 @@ class ErrorHintsTest {
         Http check = (Http) service.backends().getFirst().check();
         assertThat(check.request().path()).isEqualTo("/up");
         assertThat(check.common().schedule().interval()).hasSeconds(3);
-        assertThat(service.balance()).isEqualTo(Balance.LEASTCONN);
+        assertThat(service.balance()).isEqualTo(BalanceAlgorithm.LEASTCONN);
         assertThat(service.cache()).isPresent();
     }
 

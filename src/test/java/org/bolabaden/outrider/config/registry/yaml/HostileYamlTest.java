@@ -20,7 +20,7 @@ import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
-import org.bolabaden.outrider.support.process.ThreadTime;
+import org.bolabaden.outrider.support.process.ThreadCpuTime;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,12 +84,12 @@ class HostileYamlTest {
 
     @Test
     void oneLongLineCostsNoMoreThanManyShortOnes(@TempDir Path directory) throws IOException {
-        long began = ThreadTime.nanos();
+        long began = ThreadCpuTime.nanos();
 
         assertThat(lint(directory, ("version: 1\n#" + "x".repeat(4_000_000)).getBytes(StandardCharsets.UTF_8)))
                 .isEmpty();
 
-        assertThat(Duration.ofNanos(ThreadTime.nanos() - began)).isLessThan(Duration.ofSeconds(4));
+        assertThat(Duration.ofNanos(ThreadCpuTime.nanos() - began)).isLessThan(Duration.ofSeconds(4));
     }
 
     @Test

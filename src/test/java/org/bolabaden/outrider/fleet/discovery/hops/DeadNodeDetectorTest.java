@@ -39,8 +39,8 @@ class DeadNodeDetectorTest {
         return new DeadNodeDetector(dead, running.edges, InstantSource.system(), changes::incrementAndGet);
     }
 
-    private Map<NodeName, LivenessTarget> targets(boolean hostOnly) {
-        return Map.of(FAR, new LivenessTarget(edge.address, hostOnly));
+    private Map<NodeName, NodeLivenessProbeTarget> targets(boolean hostOnly) {
+        return Map.of(FAR, new NodeLivenessProbeTarget(edge.address, hostOnly));
     }
 
     @Test
@@ -78,7 +78,7 @@ class DeadNodeDetectorTest {
 
     @Test
     void oneFailedConnectionIsNoDeathAndIsRepeatedAfterASecond() {
-        LivenessTarget target = new LivenessTarget(edge.address, false);
+        NodeLivenessProbeTarget target = new NodeLivenessProbeTarget(edge.address, false);
         NodeLiveness doubted = new NodeLiveness(HEARD, 0).after(ConnectOutcome.TIMED_OUT, target, Instant.MAX);
 
         assertThat(doubted.isDead()).isFalse();

@@ -12,23 +12,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
-import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikForwardingSettings;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Three nodes at 10.8.0.1 to 10.8.0.3 as node1 knows them. At first node1 has a HAProxy, and has heard no other node. */
 public final class HopChoicesFleet {
     public static final String NODES = "10.8.0.0/24";
 
-    public final Map<NodeName, NodeOffers> offers =
+    public final Map<NodeName, NodeRouteAdvertisement> offers =
             new TreeMap<>(Map.of(node(1), telling(at("10.8.0.1"), true, entryPoint())));
     final Map<String, List<InetAddress>> resolved = new HashMap<>();
     final Map<NodeEntryPoint, HopProbeResult> proofs = new HashMap<>();
@@ -41,28 +41,28 @@ public final class HopChoicesFleet {
     }
 
     static NodeEntryPoint https(int node) {
-        return new NodeEntryPoint(node(node), EdgeScheme.HTTPS);
+        return new NodeEntryPoint(node(node), EntryPointScheme.HTTPS);
     }
 
     static NodeEntryPoint http(int node) {
-        return new NodeEntryPoint(node(node), EdgeScheme.HTTP);
+        return new NodeEntryPoint(node(node), EntryPointScheme.HTTP);
     }
 
     /** An entry point that believes X-Forwarded-For from these ranges. */
-    static TraefikEdgeSettings.OfEntryPoint believing(String... ranges) {
-        return new TraefikEdgeSettings.OfEntryPoint(List.of(ranges), List.of(), List.of(), List.of(), "");
+    static TraefikForwardingSettings.OfEntryPoint believing(String... ranges) {
+        return new TraefikForwardingSettings.OfEntryPoint(List.of(ranges), List.of(), List.of(), List.of(), "");
     }
 
     /** The node has a HAProxy, that entry point for HTTPS, and these routes. */
-    public void has(int node, TraefikEdgeSettings.OfEntryPoint entryPoint, OfferedRoute... routes) {
+    public void has(int node, TraefikForwardingSettings.OfEntryPoint entryPoint, AdvertisedRoute... routes) {
         offers.put(node(node), telling(at("10.8.0." + node, routes), true, entryPoint));
     }
 
-    public void has(int node, TraefikEdgeSettings facts, OfferedRoute... routes) {
-        NodeOffers plain = at("10.8.0." + node, routes);
+    public void has(int node, TraefikForwardingSettings facts, AdvertisedRoute... routes) {
+        NodeRouteAdvertisement plain = at("10.8.0." + node, routes);
         offers.put(
                 node(node),
-                new NodeOffers(
+                new NodeRouteAdvertisement(
                         plain.edge(),
                         plain.plainEdge(),
                         plain.entryPoints(),
@@ -102,12 +102,12 @@ public final class HopChoicesFleet {
         offers.computeIfPresent(node(node), (_, said) -> said.with(links));
     }
 
-    public HopSelector choices() {
-        return new HopSelector(
+    public ForwardingMethodSelector choices() {
+        return new ForwardingMethodSelector(
                 node(1),
                 offers,
                 new NodeAddresses(Map.of(node(2), address(2), node(3), address(3)), address(1)),
-                new KnownHops(key, resolved, proofs, "", through, faults));
+                new HopProbeSnapshot(key, resolved, proofs, "", through, faults));
     }
 
     private static List<InetAddress> address(int node) {

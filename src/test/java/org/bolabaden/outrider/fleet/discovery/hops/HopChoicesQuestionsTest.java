@@ -16,31 +16,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.fleet.discovery.links.BrokenLinkDetector;
-import org.bolabaden.outrider.fleet.discovery.links.EntryPointProbes;
+import org.bolabaden.outrider.fleet.discovery.links.PeerEntryPointProber;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
-import org.bolabaden.outrider.fleet.discovery.links.ListenerProbes;
+import org.bolabaden.outrider.fleet.discovery.links.HaproxyForwardingProber;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
-import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedSchemeRouter;
-import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikForwardingSettings;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 
 /** Which ways node1 has to prove and which links it watches, given the other nodes' offers. */
 class HopChoicesQuestionsTest {
     private static final Endpoint BIND = new Endpoint("127.0.0.1", 9444);
-    private static final OfferedRoute SHOP = route("shop.example.org");
+    private static final AdvertisedRoute SHOP = route("shop.example.org");
 
     private final HopChoicesFleet fleet = new HopChoicesFleet();
 
-    private static NodeOffers withEntryPoints(String address, Optional<String> plain, boolean redirects) {
-        return new NodeOffers(
+    private static NodeRouteAdvertisement withEntryPoints(String address, Optional<String> plain, boolean redirects) {
+        return new NodeRouteAdvertisement(
                 URI.create("https://" + address),
                 plain.map(_ -> URI.create("http://" + address)),
                 new EntryPoints(Optional.of("websecure"), plain, true, redirects),
@@ -51,11 +51,11 @@ class HopChoicesQuestionsTest {
                 Optional.empty());
     }
 
-    private Map<NodeEntryPoint, EntryPointProbes.Request> questions() {
+    private Map<NodeEntryPoint, PeerEntryPointProber.Request> questions() {
         return new HopProbeTargets(fleet.choices()).ownerQuestions();
     }
 
-    private ListenerProbes.Request listenerQuestion() {
+    private HaproxyForwardingProber.Request listenerQuestion() {
         return new HopProbeTargets(fleet.choices()).listenerQuestion(BIND, fleet.proofs);
     }
 
@@ -109,7 +109,7 @@ class HopChoicesQuestionsTest {
     @Test
     void aChangeOfTheOwnersSettingsAsksForANewProof() {
         fleet.has(2, entryPoint(NODES));
-        EntryPointProbes.Request before = questions().get(https(2));
+        PeerEntryPointProber.Request before = questions().get(https(2));
 
         fleet.has(2, entryPoint(NODES), SHOP);
         assertThat(questions().get(https(2))).as("a new route").isEqualTo(before);
@@ -139,7 +139,7 @@ class HopChoicesQuestionsTest {
 
     @Test
     void haproxyIsTriedWithEachLivingHostOfTheOwnerOnce() {
-        OfferedRoute api = route(SHOP.host().text(), SHOP.rule() + " && PathPrefix(`/api`)", "api", 80, NOW);
+        AdvertisedRoute api = route(SHOP.host().text(), SHOP.rule() + " && PathPrefix(`/api`)", "api", 80, NOW);
         fleet.has(2, entryPoint(NODES), route("old.example.org").gone(NOW), SHOP, api);
         fleet.reachesByProxy(2);
 
@@ -148,12 +148,12 @@ class HopChoicesQuestionsTest {
 
     @Test
     void haproxysPlainHopIsTriedOnlyWithHostsThatAreServedWithoutTls() {
-        Map<EdgeScheme, TraefikEdgeSettings.OfEntryPoint> entryPoints = Map.of(EdgeScheme.HTTP, entryPoint(NODES));
-        OfferedRoute blog = route("blog.example.org")
-                .with(EdgeScheme.HTTP, new OfferedSchemeRouter(9, 9, "", HeaderHopRequirements.NONE));
+        Map<EntryPointScheme, TraefikForwardingSettings.OfEntryPoint> entryPoints = Map.of(EntryPointScheme.HTTP, entryPoint(NODES));
+        AdvertisedRoute blog = route("blog.example.org")
+                .with(EntryPointScheme.HTTP, new AdvertisedRouter(9, 9, "", HeaderForwardingRequirements.NONE));
         fleet.has(
                 2,
-                new TraefikEdgeSettings(true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),
+                new TraefikForwardingSettings(true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),
                 SHOP,
                 blog);
         fleet.proofs.put(http(2), new HopProbeResult(new Endpoint("10.8.0.2", 80), true, true, true));

@@ -14,18 +14,18 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikForwardingSettings;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What node1 reports of its hop to another node: the kind, the remedy, and whether the hop counts as broken. */
 class HopChoicesReasonsTest {
-    private static final OfferedRoute SHOP = route("shop.example.org");
+    private static final AdvertisedRoute SHOP = route("shop.example.org");
 
     private final HopChoicesFleet fleet = new HopChoicesFleet();
 
@@ -49,7 +49,7 @@ class HopChoicesReasonsTest {
         fleet.reachesByProxy(2);
 
         assertThat(hop())
-                .isEqualTo(new NodeHop(node(2), EdgeScheme.HTTPS, NodeHop.Kind.PROXY, "", false, Optional.empty()));
+                .isEqualTo(new NodeHop(node(2), EntryPointScheme.HTTPS, NodeHop.Kind.PROXY, "", false, Optional.empty()));
     }
 
     @Test
@@ -80,11 +80,11 @@ class HopChoicesReasonsTest {
 
     @Test
     void aMasqueradeBreaksNothingAtAnEntryPointWithoutRoutes() {
-        Map<EdgeScheme, TraefikEdgeSettings.OfEntryPoint> entryPoints =
-                Map.of(EdgeScheme.HTTPS, entryPoint(NODES), EdgeScheme.HTTP, entryPoint(NODES));
+        Map<EntryPointScheme, TraefikForwardingSettings.OfEntryPoint> entryPoints =
+                Map.of(EntryPointScheme.HTTPS, entryPoint(NODES), EntryPointScheme.HTTP, entryPoint(NODES));
         fleet.has(
                 2,
-                new TraefikEdgeSettings(true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),
+                new TraefikForwardingSettings(true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),
                 SHOP);
         fleet.proofs.put(http(2), new HopProbeResult(new Endpoint("10.8.0.2", 80), true, false, false));
 

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
-import org.bolabaden.outrider.fleet.discovery.links.HopsFile;
-import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshotFile;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.traefik.PlannedAuxiliaryFiles;
@@ -33,8 +33,8 @@ class HopStateTest {
 
     @Test
     void whatWasProvenIsKnownAfterARestart() throws IOException {
-        NodeEntryPoint entryPoint = new NodeEntryPoint(Offers.OTHER, EdgeScheme.HTTPS);
-        KnownHops known = new KnownHops(
+        NodeEntryPoint entryPoint = new NodeEntryPoint(Offers.OTHER, EntryPointScheme.HTTPS);
+        HopProbeSnapshot known = new HopProbeSnapshot(
                 "0f".repeat(16),
                 Map.of("node2", List.of(InetAddress.ofLiteral("10.8.0.2"), InetAddress.ofLiteral("fd00::2"))),
                 Map.of(entryPoint, new HopProbeResult(new Endpoint("10.8.0.2", 443), true, false, true)),
@@ -42,9 +42,9 @@ class HopStateTest {
                 Set.of(entryPoint),
                 Map.of());
 
-        HopsFile.in(directory).write(known);
+        HopProbeSnapshotFile.in(directory).write(known);
 
-        assertThat(HopsFile.in(directory).read()).isEqualTo(known);
+        assertThat(HopProbeSnapshotFile.in(directory).read()).isEqualTo(known);
         assertThat(known.toString()).doesNotContain(known.key());
     }
 
@@ -52,9 +52,9 @@ class HopStateTest {
     @ValueSource(
             strings = {"", "{", "[]", "{\"key\": \"a } #\"}", "{\"ways\": [{}]}", "{\"resolved\": {\"a\": [\"b\"]}}"})
     void aDamagedFileHasNothing(String text) throws IOException {
-        Files.writeString(HopsFile.in(directory).path(), text);
+        Files.writeString(HopProbeSnapshotFile.in(directory).path(), text);
 
-        assertThat(HopsFile.in(directory).read()).isEqualTo(KnownHops.NOTHING);
+        assertThat(HopProbeSnapshotFile.in(directory).read()).isEqualTo(HopProbeSnapshot.NOTHING);
     }
 
     @Test
@@ -69,10 +69,10 @@ class HopStateTest {
 
         assertThat(text).isEqualTo(CERTIFICATE);
         HopProbeResult carrying = new HopProbeResult(new Endpoint("10.8.0.2", 443), true, false, true);
-        KnownHops proven = new KnownHops(
+        HopProbeSnapshot proven = new HopProbeSnapshot(
                 "key",
                 Map.of(),
-                Map.of(new NodeEntryPoint(Offers.OTHER, EdgeScheme.HTTPS), carrying),
+                Map.of(new NodeEntryPoint(Offers.OTHER, EntryPointScheme.HTTPS), carrying),
                 "",
                 Set.of(),
                 Map.of());

@@ -13,12 +13,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
-import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,18 +40,18 @@ class NodeAddressTransitionsTest {
         servedFrom("node2: {address: 10.8.0.2}", says(OTHER, "10.8.0.2"), proven(OTHER, "10.8.0.2"));
     }
 
-    private static Map<NodeName, NodeOffers> says(NodeName node, String edge) {
+    private static Map<NodeName, NodeRouteAdvertisement> says(NodeName node, String edge) {
         return Map.of(node, Offers.at(edge, Offers.route("shop.example.org")));
     }
 
-    private static KnownHops proven(NodeName node, String address) {
-        NodeEntryPoint entryPoint = new NodeEntryPoint(node, EdgeScheme.HTTPS);
+    private static HopProbeSnapshot proven(NodeName node, String address) {
+        NodeEntryPoint entryPoint = new NodeEntryPoint(node, EntryPointScheme.HTTPS);
         HopProbeResult proof = new HopProbeResult(new Endpoint(address, 443), true, true, true);
-        return new KnownHops("key", Map.of(), Map.of(entryPoint, proof), "", Set.of(entryPoint), Map.of());
+        return new HopProbeSnapshot("key", Map.of(), Map.of(entryPoint, proof), "", Set.of(entryPoint), Map.of());
     }
 
     /** After that step: the nodes that get the shop's requests, each with its address. */
-    private String servedFrom(String entry, Map<NodeName, NodeOffers> said, KnownHops hops) throws Exception {
+    private String servedFrom(String entry, Map<NodeName, NodeRouteAdvertisement> said, HopProbeSnapshot hops) throws Exception {
         Files.writeString(directory.resolve("watcher.yaml"), "node: node1\ndiscovery: {}\n");
         Files.writeString(
                 directory.resolve("services.yaml"), "version: 1\nnodes: {node1: {address: 10.8.0.1}, " + entry + "}\n");
@@ -59,7 +59,7 @@ class NodeAddressTransitionsTest {
         Configuration files = new Configuration(read.settings(), read.registry(read.settings()), now);
         moves = moves.after(files, said, hops, now);
         Map<NodeName, String> serving = new TreeMap<>();
-        HopSelector.of(files.settings(), files.registry(), moves.offers(), moves.hops())
+        ForwardingMethodSelector.of(files.settings(), files.registry(), moves.offers(), moves.hops())
                 .offers()
                 .forEach((node, word) -> word.routes()
                         .forEach(route -> serving.put(node, word.edge().getHost())));
@@ -71,8 +71,8 @@ class NodeAddressTransitionsTest {
         String old = "node2: {address: 10.8.0.2}";
         String moved = "node2: {address: 10.8.0.9}";
 
-        assertThat(servedFrom(old, says(OTHER, "10.8.0.9"), KnownHops.NOTHING)).isEqualTo("{node2=10.8.0.2}");
-        assertThat(servedFrom(moved, says(OTHER, "10.8.0.9"), KnownHops.NOTHING))
+        assertThat(servedFrom(old, says(OTHER, "10.8.0.9"), HopProbeSnapshot.NOTHING)).isEqualTo("{node2=10.8.0.2}");
+        assertThat(servedFrom(moved, says(OTHER, "10.8.0.9"), HopProbeSnapshot.NOTHING))
                 .isEqualTo("{node2=10.8.0.2}");
         assertThat(servedFrom(moved, says(OTHER, "10.8.0.9"), proven(OTHER, "10.8.0.9")))
                 .isEqualTo("{node2=10.8.0.9}");
@@ -81,24 +81,24 @@ class NodeAddressTransitionsTest {
     @Test
     void theFormerAddressIsGivenUpAfterTenMinutes() throws Exception {
         String moved = "node2: {address: 10.8.0.9}";
-        assertThat(servedFrom(moved, says(OTHER, "10.8.0.2"), KnownHops.NOTHING))
+        assertThat(servedFrom(moved, says(OTHER, "10.8.0.2"), HopProbeSnapshot.NOTHING))
                 .isEqualTo("{node2=10.8.0.2}");
 
         now = now.plus(Duration.ofMinutes(11));
 
-        assertThat(servedFrom(moved, says(OTHER, "10.8.0.2"), KnownHops.NOTHING))
+        assertThat(servedFrom(moved, says(OTHER, "10.8.0.2"), HopProbeSnapshot.NOTHING))
                 .isEqualTo("{}");
-        assertThat(servedFrom(moved, says(OTHER, "10.8.0.2"), KnownHops.NOTHING))
+        assertThat(servedFrom(moved, says(OTHER, "10.8.0.2"), HopProbeSnapshot.NOTHING))
                 .isEqualTo("{}");
     }
 
     @Test
     void theFormerNameServesUntilTheNewOneIsProvenAndIsForgottenAMinuteLater() throws Exception {
         String renamed = "beech: {address: 10.8.0.2}";
-        Map<NodeName, NodeOffers> heard = says(RENAMED, "10.8.0.2");
+        Map<NodeName, NodeRouteAdvertisement> heard = says(RENAMED, "10.8.0.2");
 
-        assertThat(servedFrom(renamed, Map.of(), KnownHops.NOTHING)).isEqualTo("{node2=10.8.0.2}");
-        assertThat(servedFrom(renamed, heard, KnownHops.NOTHING)).isEqualTo("{node2=10.8.0.2}");
+        assertThat(servedFrom(renamed, Map.of(), HopProbeSnapshot.NOTHING)).isEqualTo("{node2=10.8.0.2}");
+        assertThat(servedFrom(renamed, heard, HopProbeSnapshot.NOTHING)).isEqualTo("{node2=10.8.0.2}");
         assertThat(servedFrom(renamed, heard, proven(RENAMED, "10.8.0.2"))).isEqualTo("{beech=10.8.0.2}");
         assertThat(moves.offers()).containsOnlyKeys(OTHER, RENAMED);
 
@@ -110,7 +110,7 @@ class NodeAddressTransitionsTest {
 
     @Test
     void aNodeThatIsRemovedIsNotHeld() throws Exception {
-        assertThat(servedFrom("node3: {address: 10.8.0.3}", Map.of(), KnownHops.NOTHING))
+        assertThat(servedFrom("node3: {address: 10.8.0.3}", Map.of(), HopProbeSnapshot.NOTHING))
                 .isEqualTo("{}");
     }
 }

@@ -13,12 +13,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
-import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,14 +43,14 @@ class NodeMovesRestTest {
     /** The peers are at these addresses, by services.yaml and by their own offers, and the ways to some are proven. */
     private void step(Map<NodeName, String> peers, Set<NodeName> proven) throws Exception {
         StringBuilder services = new StringBuilder("version: 1\nnodes:\n  node1: {address: 10.8.0.1}\n");
-        Map<NodeName, NodeOffers> said = new TreeMap<>();
+        Map<NodeName, NodeRouteAdvertisement> said = new TreeMap<>();
         Map<NodeEntryPoint, HopProbeResult> proofs = new HashMap<>();
         peers.forEach((node, address) -> {
             services.append("  " + node + ": {address: " + address + "}\n");
             said.put(node, Offers.at(address, Offers.route("shop.example.org")));
             if (proven.contains(node)) {
                 proofs.put(
-                        new NodeEntryPoint(node, EdgeScheme.HTTPS),
+                        new NodeEntryPoint(node, EntryPointScheme.HTTPS),
                         new HopProbeResult(new Endpoint(address, 443), true, true, true));
             }
         });
@@ -60,7 +60,7 @@ class NodeMovesRestTest {
         moves = moves.after(
                 new Configuration(read.settings(), read.registry(read.settings()), now),
                 said,
-                new KnownHops("key", Map.of(), proofs, "", proofs.keySet(), Map.of()),
+                new HopProbeSnapshot("key", Map.of(), proofs, "", proofs.keySet(), Map.of()),
                 now);
     }
 

@@ -10,10 +10,10 @@ import java.util.Optional;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
-import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
-import org.bolabaden.outrider.fleet.discovery.own.EdgeSettingsReader;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.own.TraefikForwardingSettingsReader;
 import org.bolabaden.outrider.fleet.discovery.own.MultiHopTraefikSettings;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.TraefikApiListReader;
@@ -48,9 +48,9 @@ class TraefikForwardingAdviceTest {
             TraefikApi api = TraefikApi.at(URI.create(traefik.apiUrl()));
             TraefikConfig config = new TraefikApiListReader().read(api, api.overview(), List.of());
             EntryPoint web = config.entryPoints().get("web");
-            TraefikEdgeSettings.OfEntryPoint facts = new TraefikEdgeSettings.OfEntryPoint(
-                    EdgeSettingsReader.ranges(web.forwardedHeaders()),
-                    EdgeSettingsReader.ranges(web.proxyProtocol()),
+            TraefikForwardingSettings.OfEntryPoint facts = new TraefikForwardingSettings.OfEntryPoint(
+                    TraefikForwardingSettingsReader.ranges(web.forwardedHeaders()),
+                    TraefikForwardingSettingsReader.ranges(web.proxyProtocol()),
                     List.of(),
                     List.of(),
                     "");
@@ -64,7 +64,7 @@ class TraefikForwardingAdviceTest {
                                             Offers.at("10.8.0.2", Offers.route("cloud.example.org")),
                                             true,
                                             Offers.entryPoint()),
-                                    KnownHops.NOTHING),
+                                    HopProbeSnapshot.NOTHING),
                             DiscoveryRules.ALL);
         }
     }

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 
 /** An edge watcher on a real probe engine, which counts the plain connections that were really made. */
 public final class RunningEdgeWatcher implements AutoCloseable {
-    public final EdgeWatcher edges = new EdgeWatcher(this::engine);
+    public final TraefikReachabilityMonitor edges = new TraefikReachabilityMonitor(this::engine);
     final AtomicInteger connections = new AtomicInteger();
     private final ProbeEngine engine;
 

@@ -9,17 +9,17 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
+import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 import org.junit.jupiter.api.Test;
 
 /** Which earlier route a new one continues. */
 class FormerRouteKeysTest {
-    private static final OfferedRoute EARLIER = label("websecure-app", WHOLE, 10);
+    private static final AdvertisedRoute EARLIER = label("websecure-app", WHOLE, 10);
 
     /** The age that the first of these routes has after a reading that finds them all. */
-    private static Instant since(OfferedRoute... found) {
-        return RoutesInGracePeriod.NONE
-                .after(List.of(EARLIER), List.of(found), Set.of("docker"), new StoppedClaimRetention(Set.of(), NOW))
+    private static Instant since(AdvertisedRoute... found) {
+        return MissingRouteGracePeriod.NONE
+                .after(List.of(EARLIER), List.of(found), Set.of("docker"), new StoppedContainerClaimRetention(Set.of(), NOW))
                 .routes()
                 .stream()
                 .filter(route -> route.key().equals(found[0].key()))
@@ -28,7 +28,7 @@ class FormerRouteKeysTest {
                 .since();
     }
 
-    private static OfferedRoute started(String router, String rule) {
+    private static AdvertisedRoute started(String router, String rule) {
         return Offers.since(label(router, rule, 10), NOW);
     }
 

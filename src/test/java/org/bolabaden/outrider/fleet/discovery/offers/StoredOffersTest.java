@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.offers;
 
 import java.nio.file.Path;
-import org.bolabaden.outrider.fleet.discovery.OwnersFile;
+import org.bolabaden.outrider.fleet.discovery.HostNameOwnersFile;
 import org.bolabaden.outrider.released.StoredFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,12 +17,12 @@ class StoredOffersTest {
                 "discovered.json",
                 scratch,
                 (from, to) ->
-                        SavedOffersFile.in(to).write(SavedOffersFile.in(from).read()));
+                        AdvertisedRoutesFile.in(to).write(AdvertisedRoutesFile.in(from).read()));
     }
 
     @Test
     void ownersAreWrittenBackUnchanged() throws Exception {
         StoredFiles.assertReleasedAreWrittenBack(
-                "owners.json", scratch, (from, to) -> OwnersFile.read(from).write(to));
+                "owners.json", scratch, (from, to) -> HostNameOwnersFile.read(from).write(to));
     }
 }

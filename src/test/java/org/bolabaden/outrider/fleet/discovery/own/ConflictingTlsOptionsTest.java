@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,7 +29,7 @@ class ConflictingTlsOptionsTest {
                         "service: app, entryPoints: [websecure], tls: {options: modern@file}")
                 .secure("other", "Host(`" + otherHost + "`)", "service: app")
                 .config()
-                .withTlsOptionsOf(FileAdapter.read("tls.yaml", "tls: {options: {modern: {minVersion: VersionTLS13}}}"));
+                .withTlsOptionsOf(FileConfigParser.read("tls.yaml", "tls: {options: {modern: {minVersion: VersionTLS13}}}"));
         NodePublicEntryPoints edge = NodePublicEntryPoints.find(
                 URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, config.entryPoints());
 
@@ -39,7 +39,7 @@ class ConflictingTlsOptionsTest {
         assertThat(judged.offered())
                 .filteredOn(route -> route.host().text().equals("a.example.org"))
                 .extracting(
-                        route -> route.variant(EdgeScheme.HTTPS).orElseThrow().tlsOptions())
+                        route -> route.variant(EntryPointScheme.HTTPS).orElseThrow().tlsOptions())
                 .containsExactly(options);
     }
 }

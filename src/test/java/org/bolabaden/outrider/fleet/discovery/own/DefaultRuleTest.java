@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.endtoend.rig.StandInDocker;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
-import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,9 +58,9 @@ class DefaultRuleTest {
     }
 
     private static TraefikConfig read(TraefikProcess traefik) {
-        ApiAdapter.Lists http = new ApiAdapter.Lists(
+        ApiConfigParser.Lists http = new ApiConfigParser.Lists(
                 list(traefik, "http/routers"), list(traefik, "http/services"), list(traefik, "http/middlewares"));
-        return ApiAdapter.read(list(traefik, "entrypoints"), http, ApiAdapter.Lists.EMPTY, Optional.empty());
+        return ApiConfigParser.read(list(traefik, "entrypoints"), http, ApiConfigParser.Lists.EMPTY, Optional.empty());
     }
 
     private static List<JsonNode> list(TraefikProcess traefik, String path) {

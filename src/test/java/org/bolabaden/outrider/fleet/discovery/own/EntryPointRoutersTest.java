@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.bolabaden.outrider.fleet.discovery.own.JudgedTraefik.HOST;
 
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedSchemeRouter;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,8 +20,8 @@ class EntryPointRoutersTest {
 
     private final JudgedTraefik traefik = JudgedTraefik.usual();
 
-    private OfferedSchemeRouter variant() {
-        return traefik.app().variant(EdgeScheme.HTTPS).orElseThrow();
+    private AdvertisedRouter variant() {
+        return traefik.app().variant(EntryPointScheme.HTTPS).orElseThrow();
     }
 
     @ParameterizedTest
@@ -45,14 +45,14 @@ class EntryPointRoutersTest {
     void aGuardedPatternForOtherHostsDoesNotCount() {
         traefik.secure("app", HOST, "service: app").secure("other", "Host(`*.example.net`)", BANNING + "priority: 99");
 
-        assertThat(variant().needs()).isEqualTo(HeaderHopRequirements.NONE);
+        assertThat(variant().needs()).isEqualTo(HeaderForwardingRequirements.NONE);
     }
 
     @Test
     void aGuardedRouterThatTraefikDoesNotServeDoesNotCount() {
         traefik.secure("app", HOST, "service: app").secure("admin", ADMIN, BANNING + "status: disabled");
 
-        assertThat(variant().needs()).isEqualTo(HeaderHopRequirements.NONE);
+        assertThat(variant().needs()).isEqualTo(HeaderForwardingRequirements.NONE);
     }
 
     @Test
@@ -93,6 +93,6 @@ class EntryPointRoutersTest {
 
         assertThat(traefik.judged().wide())
                 .extracting(WildcardRouter::router, WildcardRouter::priority, WildcardRouter::scheme)
-                .containsExactly(tuple("rest@docker", 1, EdgeScheme.HTTPS), tuple("plain@docker", 2, EdgeScheme.HTTP));
+                .containsExactly(tuple("rest@docker", 1, EntryPointScheme.HTTPS), tuple("plain@docker", 2, EntryPointScheme.HTTP));
     }
 }

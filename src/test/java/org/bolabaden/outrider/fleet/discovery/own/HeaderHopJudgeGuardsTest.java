@@ -19,7 +19,7 @@ class HeaderHopJudgeGuardsTest {
 
     private static List<String> guards(String middlewares) {
         TraefikConfig config = withAtTheEntryPoint(middlewares).config();
-        return new HeaderHopPolicy(
+        return new HeaderForwardingPolicy(
                         DiscoveryRules.ALL, Offers.NODES, config.entryPoints().get("websecure"))
                 .guards(config);
     }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.own.RouterSharingRules.Judged;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
@@ -74,7 +74,7 @@ public final class JudgedTraefik {
     }
 
     /** The offered route of the router {@code app}. */
-    public OfferedRoute app() {
+    public AdvertisedRoute app() {
         return judged().offered().stream()
                 .filter(route -> route.router().equals("app@docker"))
                 .findFirst()

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.bolabaden.outrider.fleet.discovery.own.JudgedTraefik.HOST;
 
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +45,7 @@ class OfferCollectorHomeTest {
     void anEntryPointsMiddlewareThatMayRunTwiceKeepsNoRouterAtHome(String middleware) {
         secureEntryPointHas(middleware);
 
-        assertThat(traefik.judged().offered()).extracting(OfferedRoute::router).containsExactly("app@docker");
+        assertThat(traefik.judged().offered()).extracting(AdvertisedRoute::router).containsExactly("app@docker");
     }
 
     @ParameterizedTest
@@ -88,7 +88,7 @@ class OfferCollectorHomeTest {
         traefik.entryPoint("web", REDIRECTING)
                 .router("app", HOST, "service: app, entryPoints: [web], middlewares: [bans], priority: " + priority);
 
-        assertThat(traefik.app().variants()).containsOnlyKeys(EdgeScheme.HTTP);
+        assertThat(traefik.app().variants()).containsOnlyKeys(EntryPointScheme.HTTP);
         assertThat(Offers.needs(traefik.app()).ownerOnly()).isTrue();
     }
 
@@ -118,7 +118,7 @@ class OfferCollectorHomeTest {
         traefik.secure("app", HOST, "middlewares: []")
                 .router("child", "PathPrefix(`/x`)", "parentRefs: [app], service: app");
 
-        assertThat(traefik.judged().offered()).extracting(OfferedRoute::router).containsExactly("app@docker");
+        assertThat(traefik.judged().offered()).extracting(AdvertisedRoute::router).containsExactly("app@docker");
         assertThat(traefik.judged().home()).isEmpty();
     }
 
@@ -127,7 +127,7 @@ class OfferCollectorHomeTest {
         traefik.secure("websecure-app", HOST, "service: app")
                 .router("intern-app", HOST, "service: app, tls: {}, entryPoints: [intern]");
 
-        assertThat(traefik.judged().offered()).extracting(OfferedRoute::router).containsExactly("app@docker");
+        assertThat(traefik.judged().offered()).extracting(AdvertisedRoute::router).containsExactly("app@docker");
         assertThat(traefik.judged().home()).isEmpty();
     }
 }

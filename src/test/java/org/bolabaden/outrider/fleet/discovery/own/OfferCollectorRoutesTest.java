@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.bolabaden.outrider.fleet.discovery.own.JudgedTraefik.HOST;
 
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedSchemeRouter;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +23,7 @@ class OfferCollectorRoutesTest {
                 .secure("second", HOST, "service: app, priority: " + second);
 
         assertThat(traefik.judged().offered())
-                .extracting(OfferedRoute::router, Offers::priority)
+                .extracting(AdvertisedRoute::router, Offers::priority)
                 .containsExactly(tuple(offered, 20));
     }
 
@@ -34,7 +34,7 @@ class OfferCollectorRoutesTest {
                 .secure("app", HOST, "service: app, priority: 21")
                 .router(name, HOST, "service: app, entryPoints: [web], middlewares: [nodes], priority: " + priority);
 
-        OfferedSchemeRouter plain = traefik.app().variant(EdgeScheme.HTTP).orElseThrow();
+        AdvertisedRouter plain = traefik.app().variant(EntryPointScheme.HTTP).orElseThrow();
 
         assertThat(plain.priority()).isEqualTo(priority);
         assertThat(plain.needs().terms().matter()).isTrue();

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.offers.RouteJson;
 import org.bolabaden.outrider.fleet.discovery.own.RouterSharingRules.Judged;
@@ -53,13 +53,13 @@ class ReplicaModeLabelsTest {
 
     @Test
     void theWordOfOneRouterHoldsForItsWholeHostAndReachesTheOtherNodes() {
-        List<OfferedRoute> offered = judge("one-at-a-time").offered();
+        List<AdvertisedRoute> offered = judge("one-at-a-time").offered();
 
         assertThat(offered)
                 .hasSize(3)
                 .allMatch(route -> (route.copies() == ReplicaMode.ONE_AT_A_TIME)
                         == route.host().text().equals("a.example.org"));
-        for (OfferedRoute route : offered) {
+        for (AdvertisedRoute route : offered) {
             ObjectNode json = JsonNodeFactory.instance.objectNode();
             RouteJson.write(route, json);
             assertThat(RouteJson.read(json)).hasValue(route);

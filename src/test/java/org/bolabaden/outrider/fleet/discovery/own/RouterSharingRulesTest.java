@@ -15,12 +15,12 @@ import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.offers.RouteJson;
 import org.bolabaden.outrider.fleet.discovery.own.RouterSharingRules.Judged;
@@ -71,7 +71,7 @@ class RouterSharingRulesTest {
 
     @Test
     void aRouterForAHostIsOfferedWithWhatTheOthersNeedToKnow() {
-        OfferedRoute route = judge(
+        AdvertisedRoute route = judge(
                         router("Host(`shop.example.org`) && PathPrefix(`/api`)", "websecure", "login@docker"))
                 .offered()
                 .getFirst();
@@ -79,7 +79,7 @@ class RouterSharingRulesTest {
         assertThat(route.host().text()).isEqualTo("shop.example.org");
         assertThat(route.path()).hasValue("/api");
         assertThat(route.port()).isEqualTo(8080);
-        assertThat(route.variants()).containsOnlyKeys(EdgeScheme.HTTPS);
+        assertThat(route.variants()).containsOnlyKeys(EntryPointScheme.HTTPS);
         assertThat(route.login()).isTrue();
     }
 
@@ -91,14 +91,14 @@ class RouterSharingRulesTest {
         "squeeze@docker, NONE"
     })
     void onlyALoginIsCalledOneAndPeersHearWhichItIs(String middlewares, GuardMiddlewareKind guard) {
-        OfferedRoute route = judge(router("Host(`shop.example.org`)", "websecure", middlewares.split(" ")))
+        AdvertisedRoute route = judge(router("Host(`shop.example.org`)", "websecure", middlewares.split(" ")))
                 .offered()
                 .getFirst();
         ObjectNode told = JsonNodeFactory.instance.objectNode();
 
         RouteJson.write(route, told);
 
-        assertThat(RouteJson.read(told).map(OfferedRoute::guard)).contains(guard);
+        assertThat(RouteJson.read(told).map(AdvertisedRoute::guard)).contains(guard);
         assertThat(told.path("login").asBoolean())
                 .as("for earlier releases")
                 .isEqualTo(guard != GuardMiddlewareKind.NONE);
@@ -153,7 +153,7 @@ class RouterSharingRulesTest {
             })
     void aRuleIsOfferedForItsHostAloneHoweverItIsWritten(String written, String offered) {
         assertThat(judge(router(written, "websecure")).offered())
-                .extracting(OfferedRoute::rule)
+                .extracting(AdvertisedRoute::rule)
                 .containsExactly(offered);
     }
 
@@ -190,7 +190,7 @@ class RouterSharingRulesTest {
     void aPatternOfPathsIsAskedAtAPathThatItTakes(String pattern, String path) {
         assertThat(judge(router("Host(`a.example.org`) && PathRegexp(`" + pattern + "`)", "websecure"))
                         .offered())
-                .extracting(OfferedRoute::path)
+                .extracting(AdvertisedRoute::path)
                 .containsExactly(Optional.of(path));
     }
 
@@ -250,7 +250,7 @@ class RouterSharingRulesTest {
         Judged judged = judge(
                 router("Host(`shop.example.org`) || Host(`shop.node1.example.org`) || Host(`shop`)", "websecure"));
 
-        assertThat(judged.offered()).extracting(OfferedRoute::rule).containsExactly("Host(`shop.example.org`)");
+        assertThat(judged.offered()).extracting(AdvertisedRoute::rule).containsExactly("Host(`shop.example.org`)");
         assertThat(judged.home())
                 .flatExtracting(LocalOnlyRouter::hosts)
                 .containsExactlyInAnyOrder("shop.node1.example.org", "shop");

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
-import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -44,7 +44,7 @@ final class NodeTraefik {
     private boolean writesRouters = true;
 
     /** Hosts below {@code local.example.org} are each node's own, and an entry point must trust 10.8.0.0/24. */
-    private record Policy(boolean writesRouters) implements SharingPolicy {
+    private record Policy(boolean writesRouters) implements PassthroughSharingPolicy {
         @Override
         public ReplicaMode copies(String host) {
             return ReplicaMode.UNSAID;
@@ -102,10 +102,10 @@ final class NodeTraefik {
     }
 
     TraefikConfig config() {
-        return ApiAdapter.read(
+        return ApiConfigParser.read(
                 list(entryPoints),
-                new ApiAdapter.Lists(http, HTTP_SERVICES, List.of()),
-                new ApiAdapter.Lists(tcp, TCP_SERVICES, List.of()),
+                new ApiConfigParser.Lists(http, HTTP_SERVICES, List.of()),
+                new ApiConfigParser.Lists(tcp, TCP_SERVICES, List.of()),
                 oldRules);
     }
 

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
+import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProber;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Standing;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -69,7 +69,7 @@ class PassPlanDutiesTest {
         VisitedNode node = new VisitedNode(traefik()).hears(FIRST, tcpClaim(Standing.SERVING));
 
         assertThat(node.plan().questions().values())
-                .extracting(PassthroughPortProbes.Request::watched)
+                .extracting(PassthroughPortProber.Request::watched)
                 .containsExactly(false);
     }
 
@@ -81,7 +81,7 @@ class PassPlanDutiesTest {
                 .hears(SECOND, tcpClaim(new SniName(twin, SniName.VISITORS), Standing.SERVING, 10));
 
         assertThat(node.plan().questions().values())
-                .extracting(PassthroughPortProbes.Request::watched)
+                .extracting(PassthroughPortProber.Request::watched)
                 .containsExactly(true, true);
     }
 
@@ -124,7 +124,7 @@ class PassPlanDutiesTest {
     @Test
     void aNodeHasPeersAsSoonAsTheFleetListsThemHeardOrNot() {
         PassthroughPeers alone =
-                new PassthroughPeers(SELF, Set.of(), Map.of(), Map.of(), List.of(), PassthroughOutages.NONE);
+                new PassthroughPeers(SELF, Set.of(), Map.of(), Map.of(), List.of(), UnavailablePassthroughReplicas.NONE);
 
         assertThat(new VisitedNode(traefik()).plan().hasPeers()).isTrue();
         assertThat(new PassthroughPlan(traefik().names(), List.of(), alone).hasPeers())

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
+import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProber;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
-import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -38,7 +38,7 @@ class PassthroughPlanTest {
     private static final String STORE =
             "rule: 'HostSNI(`store.example.org`)', tls: {passthrough: true}, entryPoints: [db]";
 
-    private static final SharingPolicy POLICY = new SharingPolicy() {
+    private static final PassthroughSharingPolicy POLICY = new PassthroughSharingPolicy() {
         @Override
         public ReplicaMode copies(String host) {
             return ReplicaMode.UNSAID;
@@ -68,10 +68,10 @@ class PassthroughPlanTest {
 
     /** A Traefik with that entry point, and a TCP router with those keys if there are any. */
     private static LocalSniClaims traefik(String entryPoint, String router) {
-        TraefikConfig config = ApiAdapter.read(
+        TraefikConfig config = ApiConfigParser.read(
                 list("[" + entryPoint + "]"),
-                ApiAdapter.Lists.EMPTY,
-                new ApiAdapter.Lists(
+                ApiConfigParser.Lists.EMPTY,
+                new ApiConfigParser.Lists(
                         list(router.isEmpty() ? "[]" : "[{name: app@docker, service: app, " + router + "}]"),
                         list("[{name: app@docker, loadBalancer: {servers: [{address: '172.18.0.2:5432'}]}}]"),
                         List.of()),
@@ -89,7 +89,7 @@ class PassthroughPlanTest {
 
     private static ObjectNode json(LocalSniClaims owner) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        PassthroughJson.write(new PassthroughOffers(List.copyOf(owner.claims()), SniForwardingLeases.NONE), json);
+        PassthroughJson.write(new PassthroughAdvertisement(List.copyOf(owner.claims()), SniForwardingLeases.NONE), json);
         return json;
     }
 
@@ -103,17 +103,17 @@ class PassthroughPlanTest {
                 new SniForwardingLeases.Input(OWNER, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
         PassthroughPlan plan = plan(local, claims, granted);
         return plan.outcome(
-                asked, new PassthroughPortProbes.Results(plan.questions().keySet(), Set.of()), Set.of());
+                asked, new PassthroughPortProber.Results(plan.questions().keySet(), Set.of()), Set.of());
     }
 
     private static PassthroughPlan plan(LocalSniClaims local, List<SniClaim> claims, SniForwardingLeases leases) {
         PassthroughPeers.Peer owner = new PassthroughPeers.Peer(
-                Optional.of(new Endpoint("10.8.0.1", 443)), new PassthroughOffers(claims, leases), Set.of(), "", true);
+                Optional.of(new Endpoint("10.8.0.1", 443)), new PassthroughAdvertisement(claims, leases), Set.of(), "", true);
         return new PassthroughPlan(
                 local,
                 List.copyOf(local.claims()),
                 new PassthroughPeers(
-                        SELF, Set.of(OWNER), Map.of(OWNER, owner), Map.of(), List.of(), PassthroughOutages.NONE));
+                        SELF, Set.of(OWNER), Map.of(OWNER, owner), Map.of(), List.of(), UnavailablePassthroughReplicas.NONE));
     }
 
     private static void assertClosed(PassthroughPlan.Outcome outcome, String reason) {
@@ -224,12 +224,12 @@ class PassthroughPlanTest {
     @Test
     void leasesAndProofsAreReadBackAsTheyWereStored(@TempDir Path directory) throws IOException {
         SniForwardingLease lease = new SniForwardingLease(new SniName("store.example.org", 443), OWNER, 7, 1);
-        PassthroughFile.Content content = new PassthroughFile.Content(
+        PassthroughStateFile.Content content = new PassthroughStateFile.Content(
                 new SniForwardingLeases(9, List.of(lease), List.of(lease.atMost(0)), List.of(lease), 8),
-                Set.of(new PassthroughPortProbes.Port(new Endpoint("fd00::1", 8443), 443)));
+                Set.of(new PassthroughPortProber.Port(new Endpoint("fd00::1", 8443), 443)));
 
-        PassthroughFile.in(directory).write(content);
+        PassthroughStateFile.in(directory).write(content);
 
-        assertThat(PassthroughFile.in(directory).read()).isEqualTo(content);
+        assertThat(PassthroughStateFile.in(directory).read()).isEqualTo(content);
     }
 }

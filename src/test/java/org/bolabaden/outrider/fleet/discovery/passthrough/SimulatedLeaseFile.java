@@ -10,8 +10,8 @@ public final class SimulatedLeaseFile {
     private SimulatedLeaseFile() {}
 
     /** Writes the file into that directory, and returns what the next process reads from it. */
-    public static PassthroughFile.Content reopened(PassthroughFile.Content saved, Path stateDirectory) {
-        PassthroughFile file = PassthroughFile.in(stateDirectory);
+    public static PassthroughStateFile.Content reopened(PassthroughStateFile.Content saved, Path stateDirectory) {
+        PassthroughStateFile file = PassthroughStateFile.in(stateDirectory);
         try {
             file.write(saved);
         } catch (IOException unwritten) {

@@ -127,7 +127,7 @@ class SniRouterBuilderTest {
         String keys = "%s, priority: 40, rule: 'Host(`%s`) && %s'".formatted(NodeTraefik.CERTIFICATE, HOST, condition);
         LocalSniClaims names = traefik().release(release).https("store", keys).names();
         ObjectNode report = JsonNodeFactory.instance.objectNode();
-        PassthroughJson.write(PassthroughOffers.NONE.with(List.copyOf(names.claims()), List.of()), report);
+        PassthroughJson.write(PassthroughAdvertisement.NONE.with(List.copyOf(names.claims()), List.of()), report);
         return PassthroughJson.read(report).claims().getFirst();
     }
 

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
+import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProber;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Kind;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Standing;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
@@ -40,8 +40,8 @@ final class VisitedNode {
     private final Map<NodeName, Set<String>> httpsHosts = new HashMap<>();
     private final Map<NodeName, Set<String>> refused = new HashMap<>();
     private final Set<NodeName> notGranting = new HashSet<>();
-    private final Set<PassthroughPortProbes.Port> unproven = new HashSet<>();
-    private final Set<PassthroughPortProbes.Port> silent = new HashSet<>();
+    private final Set<PassthroughPortProber.Port> unproven = new HashSet<>();
+    private final Set<PassthroughPortProber.Port> silent = new HashSet<>();
     private SniForwardingLeases earlier = SniForwardingLeases.NONE;
     private HaproxyRelays relays = HaproxyRelays.NONE;
     private Set<Endpoint> listening = Set.of();
@@ -89,8 +89,8 @@ final class VisitedNode {
         return new Endpoint("10.8.0." + (MEMBERS.indexOf(node) + 1), 8443);
     }
 
-    static PassthroughPortProbes.Port wayTo(NodeName node) {
-        return new PassthroughPortProbes.Port(edgeOf(node), SniName.VISITORS);
+    static PassthroughPortProber.Port wayTo(NodeName node) {
+        return new PassthroughPortProber.Port(edgeOf(node), SniName.VISITORS);
     }
 
     VisitedNode hears(NodeName node, SniClaim... theirs) {
@@ -147,10 +147,10 @@ final class VisitedNode {
     PassthroughPlan.Outcome outcome() {
         SniForwardingLeases asked = earlier.next(plan().input(0), Instant.EPOCH);
         PassthroughPlan plan = plan(asked);
-        Set<PassthroughPortProbes.Port> proven =
+        Set<PassthroughPortProber.Port> proven =
                 new HashSet<>(plan.allQuestions().keySet());
         proven.removeAll(unproven);
-        return plan.outcome(asked, new PassthroughPortProbes.Results(proven, silent), listening);
+        return plan.outcome(asked, new PassthroughPortProber.Results(proven, silent), listening);
     }
 
     /** Returns the only TCP router that Outrider writes for a name. */
@@ -179,7 +179,7 @@ final class VisitedNode {
                                 peers,
                                 refused,
                                 List.of("10.8.0.1", "10.8.0.9"),
-                                new PassthroughOutages(Set.of(), Set.of(), silent, Map.of(), holdings))
+                                new UnavailablePassthroughReplicas(Set.of(), Set.of(), silent, Map.of(), holdings))
                         .with(relays));
     }
 
@@ -191,7 +191,7 @@ final class VisitedNode {
                         new SniForwardingLeases.Input(node, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
         return new PassthroughPeers.Peer(
                 Optional.of(edgeOf(node)),
-                new PassthroughOffers(theirs, leases),
+                new PassthroughAdvertisement(theirs, leases),
                 httpsHosts.getOrDefault(node, Set.of()),
                 "",
                 true);

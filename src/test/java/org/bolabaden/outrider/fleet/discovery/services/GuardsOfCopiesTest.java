@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.offers.RouteJson;
 import org.bolabaden.outrider.fleet.discovery.own.JudgedTraefik;
@@ -28,7 +28,7 @@ class GuardsOfCopiesTest {
     }
 
     private static List<SharedRoute> shared(ObjectNode first, ObjectNode second) {
-        OfferedRoute older = RouteJson.read(first).orElseThrow().since(Offers.NOW.minusSeconds(60));
+        AdvertisedRoute older = RouteJson.read(first).orElseThrow().since(Offers.NOW.minusSeconds(60));
         return Offers.shared(
                 Map.of(
                         Offers.HERE,

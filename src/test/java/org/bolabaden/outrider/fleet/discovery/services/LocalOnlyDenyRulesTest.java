@@ -17,24 +17,24 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 
 import java.util.List;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which requests node1 refuses because they belong to a router that stays at home on node2. */
 class LocalOnlyDenyRulesTest {
-    private static final OfferedRoute PAGES = label("pages", WHOLE, 10);
+    private static final AdvertisedRoute PAGES = label("pages", WHOLE, 10);
     private static final HomeRouter DASHBOARD = kept(ADMIN, 50);
 
     private static List<NodeForwardingConfig.Closed> closed(Report... reports) {
         return new LocalOnlyDenyRules(
-                        HERE, HostOffers.byHost(HERE, fleet(reports)).get(new ClaimedHost(SHOP)))
+                        HERE, HostNameRouters.byHost(HERE, fleet(reports)).get(new HostNameOrWildcard(SHOP)))
                 .closed()
                 .toList();
     }
@@ -46,12 +46,12 @@ class LocalOnlyDenyRulesTest {
     @Test
     void aPathThatStaysAtHomeElsewhereDoesNotFallToTheOpenRouterHere() {
         assertThat(closed(node1(PAGES), node2().keeping(DASHBOARD)))
-                .containsExactly(new NodeForwardingConfig.Closed(new ClaimedHost(SHOP), ADMIN, EdgeScheme.HTTPS, 49));
+                .containsExactly(new NodeForwardingConfig.Closed(new HostNameOrWildcard(SHOP), ADMIN, EntryPointScheme.HTTPS, 49));
     }
 
     @Test
     void aRouterBelowTheCatchAllIsRefusedOnlyForItsTlsOptions() {
-        HomeRouter modern = new HomeRouter(new ClaimedHost(SHOP), 4, WHOLE, Set.of(EdgeScheme.HTTPS), "modern@file");
+        HomeRouter modern = new HomeRouter(new HostNameOrWildcard(SHOP), 4, WHOLE, Set.of(EntryPointScheme.HTTPS), "modern@file");
 
         assertThat(refuses(node1().catching(catchAll(5)), node2().keeping(modern)))
                 .isTrue();
@@ -100,7 +100,7 @@ class LocalOnlyDenyRulesTest {
 
     @ParameterizedTest
     @CsvSource({"9, HTTPS, false", "10, HTTPS, true", "49, HTTPS, true", "50, HTTPS, false", "30, HTTP, false"})
-    void thePathIsRefusedIfARouterOfThisNodeWouldTakeItOnTheWay(int priority, EdgeScheme scheme, boolean refused) {
+    void thePathIsRefusedIfARouterOfThisNodeWouldTakeItOnTheWay(int priority, EntryPointScheme scheme, boolean refused) {
         assertThat(refuses(
                         node1().keeping(kept(WHOLE, priority, scheme)),
                         node2(PAGES).keeping(DASHBOARD)))
@@ -148,7 +148,7 @@ class LocalOnlyDenyRulesTest {
 
     @Test
     void aRouteThatHasGoneDoesNotProtectThePathFromALiveOne() {
-        OfferedRoute gone = label("admin", ADMIN, 50).gone(NOW);
+        AdvertisedRoute gone = label("admin", ADMIN, 50).gone(NOW);
 
         assertThat(refuses(node1(PAGES, gone), node2().keeping(DASHBOARD))).isTrue();
         assertThat(refuses(node1(gone), node2().keeping(DASHBOARD))).isFalse();
@@ -165,7 +165,7 @@ class LocalOnlyDenyRulesTest {
     void aNodeThatKeepsTheSamePathAtTheSameEntryPointServesItItself() {
         assertThat(refuses(node1(PAGES).keeping(kept(ADMIN, 20)), node2().keeping(DASHBOARD)))
                 .isFalse();
-        assertThat(refuses(node1(PAGES).keeping(kept(ADMIN, 50, EdgeScheme.HTTP)), node2().keeping(DASHBOARD)))
+        assertThat(refuses(node1(PAGES).keeping(kept(ADMIN, 50, EntryPointScheme.HTTP)), node2().keeping(DASHBOARD)))
                 .isTrue();
     }
 }

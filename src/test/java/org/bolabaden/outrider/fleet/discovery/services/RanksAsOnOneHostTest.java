@@ -15,13 +15,13 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /** A node's labels and Outrider's routers together choose the container that one Traefik with all labels would choose. */
 @Tag("untimed")
@@ -42,7 +42,7 @@ class RanksAsOnOneHostTest {
             return "Host(`" + HOST + "`)" + (path.equals("/") ? "" : " && PathPrefix(`" + path + "`)");
         }
 
-        OfferedRoute route() {
+        AdvertisedRoute route() {
             return Offers.route(HOST, rule(), "r" + PATHS.indexOf(path), 80, NOW, priority);
         }
     }
@@ -108,13 +108,13 @@ class RanksAsOnOneHostTest {
     }
 
     private static List<Written> written(List<Label> labels) {
-        Map<NodeName, NodeOffers> offers = new TreeMap<>(Map.of(
+        Map<NodeName, NodeRouteAdvertisement> offers = new TreeMap<>(Map.of(
                 Offers.HERE, Offers.at("10.8.0.1", routes(labels, Place.THERE)),
                 Offers.OTHER, Offers.at("10.8.0.2", routes(labels, Place.HERE))));
         RouterPriorities priorities = RouterPriorities.of(
                 Offers.HERE,
-                EdgeScheme.HTTPS,
-                HostOffers.byHost(Offers.HERE, offers).get(new ClaimedHost(HOST)));
+                EntryPointScheme.HTTPS,
+                HostNameRouters.byHost(Offers.HERE, offers).get(new HostNameOrWildcard(HOST)));
         List<Written> routers = new ArrayList<>();
         for (SharedRoute shared : RouterPrioritiesTest.shared(offers)) {
             Label label = labels.stream()
@@ -132,11 +132,11 @@ class RanksAsOnOneHostTest {
         return routers;
     }
 
-    private static OfferedRoute[] routes(List<Label> labels, Place except) {
+    private static AdvertisedRoute[] routes(List<Label> labels, Place except) {
         return labels.stream()
                 .filter(label -> label.place() != except)
                 .map(Label::route)
-                .toArray(OfferedRoute[]::new);
+                .toArray(AdvertisedRoute[]::new);
     }
 
     private static boolean isTaken(String rule, String path) {

@@ -19,15 +19,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,8 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** How node1 ranks its routers for a route when other routers have the same priority or one next to it. */
 class RouterPrioritiesNeighboursTest {
-    private static final OfferedRoute PAGES = label("pages", WHOLE, 10);
-    private static final OfferedRoute LISTED = Offers.allowing(PAGES, "10.8.0.0/24");
+    private static final AdvertisedRoute PAGES = label("pages", WHOLE, 10);
+    private static final AdvertisedRoute LISTED = Offers.allowing(PAGES, "10.8.0.0/24");
 
     /** Node1's ranking of the shared route whose owners include the router pages@docker. */
     private record Ranking(RouterPriorities priorities, SharedRoute pages) {
@@ -58,10 +58,10 @@ class RouterPrioritiesNeighboursTest {
     }
 
     private static Ranking ranking(Report... reports) {
-        Map<NodeName, NodeOffers> offers = fleet(reports);
+        Map<NodeName, NodeRouteAdvertisement> offers = fleet(reports);
         return new Ranking(
                 RouterPriorities.of(
-                        HERE, EdgeScheme.HTTPS, HostOffers.byHost(HERE, offers).get(new ClaimedHost(SHOP))),
+                        HERE, EntryPointScheme.HTTPS, HostNameRouters.byHost(HERE, offers).get(new HostNameOrWildcard(SHOP))),
                 Offers.shared(offers, NOW).stream()
                         .filter(shared -> shared.owners().values().stream()
                                 .anyMatch(route -> route.router().equals(PAGES.router())))
@@ -113,7 +113,7 @@ class RouterPrioritiesNeighboursTest {
 
     @Test
     void noRouterRisesToThePriorityOfARouterWithAnUnknownRule() {
-        WildcardRouter unreadable = new WildcardRouter("odd@file", Optional.empty(), 11, EdgeScheme.HTTPS);
+        WildcardRouter unreadable = new WildcardRouter("odd@file", Optional.empty(), 11, EntryPointScheme.HTTPS);
 
         assertThat(ranking(node1(PAGES).catching(unreadable), node2(PAGES)).above())
                 .isEmpty();
@@ -145,7 +145,7 @@ class RouterPrioritiesNeighboursTest {
 
     @Test
     void aSickCopyIsBypassedEvenIfTheFirstCopyHasAnotherName() {
-        OfferedRoute spare = Offers.since(label("spare", WHOLE, 10), NOW).with(ReplicaMode.ONE_AT_A_TIME);
+        AdvertisedRoute spare = Offers.since(label("spare", WHOLE, 10), NOW).with(ReplicaMode.ONE_AT_A_TIME);
 
         assertThat(ranking(node1(spare), node2(PAGES.with(ReplicaMode.ONE_AT_A_TIME)))
                         .above())

@@ -15,13 +15,13 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.junit.jupiter.api.Test;
 
 /** Our routers for a name among those of labels. */
@@ -30,18 +30,18 @@ class RouterPrioritiesTest {
     private static final NodeName HERE = new NodeName("node1");
     private static final NodeName OTHER = new NodeName("node2");
 
-    static List<SharedRoute> shared(Map<NodeName, NodeOffers> words) {
+    static List<SharedRoute> shared(Map<NodeName, NodeRouteAdvertisement> words) {
         return Offers.shared(words, NOW);
     }
 
-    private static RouterPriorities here(NodeOffers own) {
+    private static RouterPriorities here(NodeRouteAdvertisement own) {
         return here(Map.of(HERE, own));
     }
 
-    private static RouterPriorities here(Map<NodeName, NodeOffers> offers) {
-        HostOffers host = HostOffers.byHost(HERE, offers)
-                .getOrDefault(new ClaimedHost(HOST), new HostOffers(Map.of(), Map.of(), List.of()));
-        return RouterPriorities.of(HERE, EdgeScheme.HTTPS, host);
+    private static RouterPriorities here(Map<NodeName, NodeRouteAdvertisement> offers) {
+        HostNameRouters host = HostNameRouters.byHost(HERE, offers)
+                .getOrDefault(new HostNameOrWildcard(HOST), new HostNameRouters(Map.of(), Map.of(), List.of()));
+        return RouterPriorities.of(HERE, EntryPointScheme.HTTPS, host);
     }
 
     @Test
@@ -55,11 +55,11 @@ class RouterPrioritiesTest {
 
     @Test
     void aListOfAddressesIsGuardedJustAboveItsLabel() {
-        NodeOffers here = at("10.8.0.1", Offers.allowing(route(HOST), "10.8.0.0/24"));
+        NodeRouteAdvertisement here = at("10.8.0.1", Offers.allowing(route(HOST), "10.8.0.0/24"));
         SharedRoute shop = shared(Map.of(HERE, here)).getFirst();
 
         assertThat(here(here).guard(shop))
-                .hasValue(new EntryPointForwarding.Guard(
+                .hasValue(new RouteForwardingPlan.Guard(
                         Offers.priority(shop.route()) + 1,
                         new ClientIpRequirements(List.of("10.8.0.0/24"), false, false),
                         List.of()));
@@ -68,7 +68,7 @@ class RouterPrioritiesTest {
 
     @Test
     void whileItsContainerIsSickTheyStandJustAboveTheLabelOfThisNodeAlone() {
-        NodeOffers here = at("10.8.0.1", route(HOST));
+        NodeRouteAdvertisement here = at("10.8.0.1", route(HOST));
         List<SharedRoute> all = shared(Map.of(HERE, here, OTHER, at("10.8.0.2", route(HOST))));
         SharedRoute shop = all.getFirst();
         int label = Offers.priority(shop.route());
@@ -80,7 +80,7 @@ class RouterPrioritiesTest {
 
     @Test
     void theyStayThereWhenItLeavesSoThatAContainerThatComesBackIsCheckedBeforeItServes() {
-        NodeOffers here = at("10.8.0.1", route(HOST).gone(NOW));
+        NodeRouteAdvertisement here = at("10.8.0.1", route(HOST).gone(NOW));
         List<SharedRoute> all = shared(Map.of(HERE, here, OTHER, at("10.8.0.2", route(HOST))));
 
         assertThat(here(here).above(all.getFirst()))
@@ -89,7 +89,7 @@ class RouterPrioritiesTest {
 
     @Test
     void anotherApplicationUnderTheSameRuleKeepsItsVisitors() {
-        NodeOffers here = at("10.8.0.1", route(HOST, "Host(`" + HOST + "`)", "other", 3000, NOW));
+        NodeRouteAdvertisement here = at("10.8.0.1", route(HOST, "Host(`" + HOST + "`)", "other", 3000, NOW));
         List<SharedRoute> all = shared(Map.of(HERE, here, OTHER, at("10.8.0.2", route(HOST))));
 
         assertThat(here(here).above(all.getFirst())).isEmpty();
@@ -98,8 +98,8 @@ class RouterPrioritiesTest {
     @Test
     void aRouterAtHomeForOtherRequestsOfTheHostDoesNotOutrankAHigherLabelOfAnotherNode() {
         String admin = "Host(`" + HOST + "`) && PathPrefix(`/admin`)";
-        NodeOffers there = at("10.8.0.2", route(HOST, admin, "admin", 80, NOW, 100));
-        NodeOffers own = Offers.keeping(at("10.8.0.1"), HOST, "Host(`" + HOST + "`)", 20);
+        NodeRouteAdvertisement there = at("10.8.0.2", route(HOST, admin, "admin", 80, NOW, 100));
+        NodeRouteAdvertisement own = Offers.keeping(at("10.8.0.1"), HOST, "Host(`" + HOST + "`)", 20);
 
         assertThat(here(own).below(shared(Map.of(OTHER, there)).getFirst())).isEqualTo(99);
     }
@@ -107,15 +107,15 @@ class RouterPrioritiesTest {
     @Property
     void routesOfAnotherNodeKeepTheirOrderAmongThoseOfThisNode(
             @ForAll @Size(min = 2, max = 6) Set<@IntRange(min = 3, max = 12) Integer> priorities) {
-        Map<NodeName, List<OfferedRoute>> routes = Map.of(HERE, new ArrayList<>(), OTHER, new ArrayList<>());
+        Map<NodeName, List<AdvertisedRoute>> routes = Map.of(HERE, new ArrayList<>(), OTHER, new ArrayList<>());
         int index = 0;
         for (int priority : priorities) {
             String rule = "Host(`" + HOST + "`) && PathPrefix(`/" + priority + "`)";
             routes.get(index++ % 2 == 0 ? OTHER : HERE).add(route(HOST, rule, "r" + priority, 80, NOW, priority));
         }
-        Map<NodeName, NodeOffers> offers = Map.of(
-                HERE, at("10.8.0.1", routes.get(HERE).toArray(OfferedRoute[]::new)),
-                OTHER, at("10.8.0.2", routes.get(OTHER).toArray(OfferedRoute[]::new)));
+        Map<NodeName, NodeRouteAdvertisement> offers = Map.of(
+                HERE, at("10.8.0.1", routes.get(HERE).toArray(AdvertisedRoute[]::new)),
+                OTHER, at("10.8.0.2", routes.get(OTHER).toArray(AdvertisedRoute[]::new)));
 
         List<Integer> asOnOneHost = shared(offers).stream()
                 .sorted(Comparator.comparingInt(route -> Offers.priority(route.route())))

@@ -16,14 +16,14 @@ import java.util.List;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which owners of a route become backends at node1, and what their checks ask for. */
 class SharedRouteServiceBuilderTest {
-    private static final OfferedRoute PAGES = label("pages", WHOLE, 10);
+    private static final AdvertisedRoute PAGES = label("pages", WHOLE, 10);
 
     @TempDir
     Path directory;
@@ -35,7 +35,7 @@ class SharedRouteServiceBuilderTest {
                 .backends();
     }
 
-    private String checkedPath(String written, OfferedRoute route) throws ConfigurationException {
+    private String checkedPath(String written, AdvertisedRoute route) throws ConfigurationException {
         Backend backend = backends("http: {shop.example.org: {check: {path: '" + written + "'}}}", node2(route))
                 .getFirst();
         return ((Check.Http) backend.check()).request().path();
@@ -60,7 +60,7 @@ class SharedRouteServiceBuilderTest {
 
     @Test
     void aWrittenCheckIsMadeOnlyOfARouteThatTakesItsPath() throws Exception {
-        OfferedRoute api = label("api", API, 20);
+        AdvertisedRoute api = label("api", API, 20);
 
         assertThat(checkedPath("/api/healthz", api)).isEqualTo("/api/healthz");
         assertThat(checkedPath("/healthz", api)).isEqualTo(api.path().orElseThrow());

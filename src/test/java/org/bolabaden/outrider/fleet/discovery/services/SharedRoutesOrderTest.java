@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 
 /** The names and the order of shared routes, and which nodes count as their rivals. */
 class SharedRoutesOrderTest {
-    private static final OfferedRoute PAGES = label("pages", WHOLE, 10);
-    private static final OfferedRoute LATE = Offers.since(label("late", WHOLE, 10), NOW);
+    private static final AdvertisedRoute PAGES = label("pages", WHOLE, 10);
+    private static final AdvertisedRoute LATE = Offers.since(label("late", WHOLE, 10), NOW);
 
     private static List<SharedRoute> shared(Report... reports) {
         return Offers.shared(fleet(reports), NOW);

@@ -18,8 +18,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +30,7 @@ class SharedRoutesTest {
     private static final NodeName ONE = new NodeName("node1");
     private static final NodeName TWO = new NodeName("node2");
 
-    private static List<SharedRoute> merged(Map<NodeName, NodeOffers> words) {
+    private static List<SharedRoute> merged(Map<NodeName, NodeRouteAdvertisement> words) {
         return Offers.shared(words, NOW);
     }
 
@@ -46,7 +46,7 @@ class SharedRoutesTest {
 
     @Test
     void somethingElseUnderTheSameRuleStaysApartAndTheFirstKeepsTheName() {
-        OfferedRoute later = route(SHOP, RULE, "other", 3000, NOW);
+        AdvertisedRoute later = route(SHOP, RULE, "other", 3000, NOW);
         SharedRoute shop = merged(Map.of(ONE, at("10.8.0.1", later), TWO, at("10.8.0.2", route(SHOP))))
                 .getFirst();
 
@@ -57,7 +57,7 @@ class SharedRoutesTest {
     /** Else the third node's visitors would get round the list of one by that of the other. */
     @Test
     void aNodeThatLetsInOtherAddressesStaysApart() {
-        OfferedRoute listed = Offers.allowing(Offers.since(route(SHOP), NOW), "192.0.2.0/24", "10.8.0.0/24");
+        AdvertisedRoute listed = Offers.allowing(Offers.since(route(SHOP), NOW), "192.0.2.0/24", "10.8.0.0/24");
         SharedRoute shop = merged(Map.of(ONE, at("10.8.0.1", listed), TWO, at("10.8.0.2", route(SHOP))))
                 .getFirst();
 
@@ -67,10 +67,10 @@ class SharedRoutesTest {
 
     @Test
     void whatNobodyHasAnyMoreIsKnownForTenMinutesUnlessAnotherRuleHasItsHost() {
-        NodeOffers word = at("10.8.0.1", route(SHOP).gone(NOW.minusSeconds(60)));
+        NodeRouteAdvertisement word = at("10.8.0.1", route(SHOP).gone(NOW.minusSeconds(60)));
         assertThat(merged(Map.of(ONE, word))).singleElement().matches(SharedRoute::isGone);
 
-        OfferedRoute other = route(SHOP, RULE + " && PathPrefix(`/`)", "new", 80, NOW);
+        AdvertisedRoute other = route(SHOP, RULE + " && PathPrefix(`/`)", "new", 80, NOW);
         assertThat(merged(Map.of(ONE, word, TWO, at("10.8.0.2", other))))
                 .singleElement()
                 .matches(route -> !route.isGone());
@@ -81,7 +81,7 @@ class SharedRoutesTest {
 
     @Test
     void aHostThatOneNodeGuardsByTlsIsNobodyElses() {
-        NodeOffers closing = new NodeOffers(
+        NodeRouteAdvertisement closing = new NodeRouteAdvertisement(
                 at("10.8.0.1").edge(),
                 at("10.8.0.1").plainEdge(),
                 at("10.8.0.1").entryPoints(),
@@ -96,12 +96,12 @@ class SharedRoutesTest {
     }
 
     /** Some routes, of few hosts, paths, routers and times, so that they meet. */
-    private static OfferedRoute any(int number) {
+    private static AdvertisedRoute any(int number) {
         Random random = new Random(number);
         String host = "h" + random.nextInt(3) + ".example.org";
         String rule =
                 "Host(`" + host + "`)" + (random.nextBoolean() ? "" : " && PathPrefix(`/p" + random.nextInt(2) + "`)");
-        OfferedRoute route =
+        AdvertisedRoute route =
                 route(host, rule, "r" + random.nextInt(2), 80 + random.nextInt(2), NOW.minusSeconds(random.nextInt(5)));
         return random.nextInt(4) == 0 ? route.gone(NOW.minusSeconds(random.nextInt(900))) : route;
     }
@@ -110,17 +110,17 @@ class SharedRoutesTest {
     void allNodesThatHeardTheSameServeTheSameAndNobodyLosesANameThatHeHas(
             @ForAll @Size(min = 1, max = 5) List<@Size(max = 6) List<@IntRange(min = 0, max = 200) Integer>> nodes,
             @ForAll int seed) {
-        Map<NodeName, NodeOffers> words = new LinkedHashMap<>();
+        Map<NodeName, NodeRouteAdvertisement> words = new LinkedHashMap<>();
         for (int i = 0; i < nodes.size(); i++) {
             words.put(
                     new NodeName("node" + i),
                     at(
                             "10.8.0." + i,
-                            nodes.get(i).stream().map(SharedRoutesTest::any).toArray(OfferedRoute[]::new)));
+                            nodes.get(i).stream().map(SharedRoutesTest::any).toArray(AdvertisedRoute[]::new)));
         }
         List<NodeName> order = new ArrayList<>(words.keySet());
         Collections.shuffle(order, new Random(seed));
-        Map<NodeName, NodeOffers> otherwise = new LinkedHashMap<>();
+        Map<NodeName, NodeRouteAdvertisement> otherwise = new LinkedHashMap<>();
         order.forEach(node -> otherwise.put(node, words.get(node)));
 
         List<SharedRoute> shared = merged(words);

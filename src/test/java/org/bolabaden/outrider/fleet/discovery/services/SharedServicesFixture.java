@@ -18,26 +18,26 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
-import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
-import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikForwardingSettings;
 import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughJson;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
-import org.bolabaden.outrider.fleet.routing.services.HostOwners;
+import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /** Builds what three nodes report for shop.example.org, and what node1 makes of it. */
 public final class SharedServicesFixture {
@@ -50,7 +50,7 @@ public final class SharedServicesFixture {
     private SharedServicesFixture() {}
 
     /** The report of one node. */
-    public record Report(NodeName node, NodeOffers offers) {
+    public record Report(NodeName node, NodeRouteAdvertisement offers) {
         public Report keeping(HomeRouter... routers) {
             return with(List.of(routers), offers.facts());
         }
@@ -84,13 +84,13 @@ public final class SharedServicesFixture {
         private Report with(List<WildcardRouter> wide, NodeLinkReport links) {
             return with(
                     offers.home(),
-                    Optional.of(new TraefikEdgeSettings(true, true, false, wide, List.of(), Map.of(), links)));
+                    Optional.of(new TraefikForwardingSettings(true, true, false, wide, List.of(), Map.of(), links)));
         }
 
-        private Report with(List<HomeRouter> home, Optional<TraefikEdgeSettings> facts) {
+        private Report with(List<HomeRouter> home, Optional<TraefikForwardingSettings> facts) {
             return new Report(
                     node,
-                    new NodeOffers(
+                    new NodeRouteAdvertisement(
                             offers.edge(),
                             offers.plainEdge(),
                             offers.entryPoints(),
@@ -103,30 +103,30 @@ public final class SharedServicesFixture {
         }
     }
 
-    public static Report node1(OfferedRoute... routes) {
+    public static Report node1(AdvertisedRoute... routes) {
         return new Report(HERE, Offers.at("10.8.0.1", routes));
     }
 
-    public static Report node2(OfferedRoute... routes) {
+    public static Report node2(AdvertisedRoute... routes) {
         return new Report(OTHER, Offers.at("10.8.0.2", routes));
     }
 
-    public static Report node3(OfferedRoute... routes) {
+    public static Report node3(AdvertisedRoute... routes) {
         return new Report(THIRD, Offers.at("10.8.0.3", routes));
     }
 
-    static Map<NodeName, NodeOffers> fleet(Report... reports) {
+    static Map<NodeName, NodeRouteAdvertisement> fleet(Report... reports) {
         return Stream.of(reports).collect(Collectors.toMap(Report::node, Report::offers));
     }
 
     /** A route over HTTPS that has been there for an hour. */
-    public static OfferedRoute label(String router, String rule, int priority) {
+    public static AdvertisedRoute label(String router, String rule, int priority) {
         return Offers.route(SHOP, rule, router, 80, NOW.minusSeconds(3600), priority);
     }
 
     /** The same route over HTTP alone. */
-    static OfferedRoute plain(OfferedRoute route) {
-        return new OfferedRoute(
+    static AdvertisedRoute plain(AdvertisedRoute route) {
+        return new AdvertisedRoute(
                 route.router(),
                 route.service(),
                 route.port(),
@@ -137,23 +137,23 @@ public final class SharedServicesFixture {
                 route.guard(),
                 route.http2(),
                 route.sticky(),
-                Map.of(EdgeScheme.HTTP, route.variant(EdgeScheme.HTTPS).orElseThrow()),
+                Map.of(EntryPointScheme.HTTP, route.variant(EntryPointScheme.HTTPS).orElseThrow()),
                 route.since(),
                 route.gone());
     }
 
     /** The same route behind a guard that must see the visitor's address. */
-    public static OfferedRoute guarded(OfferedRoute route, String cause) {
-        return Offers.needing(route, HeaderHopRequirements.of(HeaderHopRequirements.Level.ADDRESS, cause, true));
+    public static AdvertisedRoute guarded(AdvertisedRoute route, String cause) {
+        return Offers.needing(route, HeaderForwardingRequirements.of(HeaderForwardingRequirements.Level.ADDRESS, cause, true));
     }
 
     /** A router for HTTPS that stays at home. */
     public static HomeRouter kept(String rule, int priority) {
-        return kept(rule, priority, EdgeScheme.HTTPS);
+        return kept(rule, priority, EntryPointScheme.HTTPS);
     }
 
-    public static HomeRouter kept(String rule, int priority, EdgeScheme scheme) {
-        return new HomeRouter(new ClaimedHost(SHOP), priority, rule, Set.of(scheme));
+    public static HomeRouter kept(String rule, int priority, EntryPointScheme scheme) {
+        return new HomeRouter(new HostNameOrWildcard(SHOP), priority, rule, Set.of(scheme));
     }
 
     /** A router for HTTPS that takes every request for every host. */
@@ -162,7 +162,7 @@ public final class SharedServicesFixture {
     }
 
     public static WildcardRouter catchAll(String rule, int priority) {
-        return new WildcardRouter("rest@file", Optional.of(Rule.asWritten(rule)), priority, EdgeScheme.HTTPS);
+        return new WildcardRouter("rest@file", Optional.of(Rule.asWritten(rule)), priority, EntryPointScheme.HTTPS);
     }
 
     /** What node1 runs, with these lines added to its services.yaml. */
@@ -179,22 +179,22 @@ public final class SharedServicesFixture {
         NodeSettings settings = files.settings();
         return state(
                 new Configuration(settings, files.registry(settings), NOW),
-                new SharedServices.Input(
-                        fleet(reports), Map.of(), KnownHops.NOTHING, "", DeadAndRenamedNodes.ALL_ALIVE));
+                new DiscoveredServicesMergeResult.Input(
+                        fleet(reports), Map.of(), HopProbeSnapshot.NOTHING, "", DeadAndRenamedNodes.ALL_ALIVE));
     }
 
-    public static DiscoveredState state(Configuration files, SharedServices.Input known) {
-        HopSelector choices = HopSelector.of(files.settings(), files.registry(), known.offers(), known.hops());
+    public static DiscoveredState state(Configuration files, DiscoveredServicesMergeResult.Input known) {
+        ForwardingMethodSelector choices = ForwardingMethodSelector.of(files.settings(), files.registry(), known.offers(), known.hops());
         return DiscoveredState.of(
                 files, known, choices, shared(files.settings(), files.registry(), known, NOW), Optional.empty(), NOW);
     }
 
     /** Takes the steps of the routing decision that concern Traefik's labels. */
-    public static SharedServices shared(
-            NodeSettings settings, Registry files, SharedServices.Input known, Instant now) {
-        HopSelector choices = HopSelector.of(settings, files, known.offers(), known.hops());
-        HostOwners owners = Offers.owners(files, choices.offers(), Map.of(), known.nodes(), now);
-        return SharedServices.of(
+    public static DiscoveredServicesMergeResult shared(
+            NodeSettings settings, Registry files, DiscoveredServicesMergeResult.Input known, Instant now) {
+        ForwardingMethodSelector choices = ForwardingMethodSelector.of(settings, files, known.offers(), known.hops());
+        HostNameOwners owners = Offers.owners(files, choices.offers(), Map.of(), known.nodes(), now);
+        return DiscoveredServicesMergeResult.of(
                 settings, files, known, choices, SharedRoutes.of(owners.routes(), owners.ownership(), files));
     }
 }

@@ -14,15 +14,15 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 
 import java.nio.file.Path;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
-import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The registry that node1 runs: the services of its files, the discovered ones, and the requests that it refuses. */
 class SharedServicesRegistryTest {
-    private static final OfferedRoute PAGES = label("pages", WHOLE, 10);
+    private static final AdvertisedRoute PAGES = label("pages", WHOLE, 10);
     private static final String WRITTEN = """
             http: {wiki: {hosts: [wiki.example.org], backends: ["node1:8081"]}}
             tcp: {mqtt: {port: 1883, backends: ["node1:11883"]}}
@@ -39,7 +39,7 @@ class SharedServicesRegistryTest {
     @TempDir
     Path directory;
 
-    private SharedServices shared(String services, Report... reports) throws ConfigurationException {
+    private DiscoveredServicesMergeResult shared(String services, Report... reports) throws ConfigurationException {
         return SharedServicesFixture.state(directory, services, reports).shared();
     }
 
@@ -67,7 +67,7 @@ class SharedServicesRegistryTest {
 
     @Test
     void theVersionChangesWithAnyServiceAndWithTheRefusedRequests() throws Exception {
-        OfferedRoute wiki = Offers.route("wiki.example.org");
+        AdvertisedRoute wiki = Offers.route("wiki.example.org");
         String before = version(node2(PAGES, wiki));
 
         assertThat(version(node2(PAGES, wiki))).isEqualTo(before);
@@ -80,7 +80,7 @@ class SharedServicesRegistryTest {
     @CsvSource({"30, 50", "50, 30"})
     void aPathThatTwoNodesKeepIsRefusedOnceAtTheHigherPriority(int second, int third) throws Exception {
         assertThat(closed("", node1(PAGES), node2().keeping(kept(ADMIN, second)), node3().keeping(kept(ADMIN, third))))
-                .containsExactly(new NodeForwardingConfig.Closed(new ClaimedHost(SHOP), ADMIN, EdgeScheme.HTTPS, 49));
+                .containsExactly(new NodeForwardingConfig.Closed(new HostNameOrWildcard(SHOP), ADMIN, EntryPointScheme.HTTPS, 49));
     }
 
     @Test
@@ -95,16 +95,16 @@ class SharedServicesRegistryTest {
     /** Traefik prefers any HTTPS router for a name, also a refusing one, to its TCP router. */
     @Test
     void aNameOfThisNodesTcpRouterIsRefusedOverPlainHttpAlone() throws Exception {
-        Report there = node2().keeping(kept(ADMIN, 50), kept(ADMIN, 50, EdgeScheme.HTTP));
+        Report there = node2().keeping(kept(ADMIN, 50), kept(ADMIN, 50, EntryPointScheme.HTTP));
 
         assertThat(closed("", node1().withTcpRouter(), there))
                 .extracting(NodeForwardingConfig.Closed::scheme)
-                .containsExactly(EdgeScheme.HTTP);
+                .containsExactly(EntryPointScheme.HTTP);
     }
 
     @Test
     void aTcpRouterKeepsItsNameAndTheOtherNodesRouteIsReported() throws Exception {
-        SharedServices shared = shared("", node1().withTcpRouter(), node2(PAGES));
+        DiscoveredServicesMergeResult shared = shared("", node1().withTcpRouter(), node2(PAGES));
 
         assertThat(shared.registry().services()).isEmpty();
         assertThat(shared.unserved()).singleElement().satisfies(unserved -> {

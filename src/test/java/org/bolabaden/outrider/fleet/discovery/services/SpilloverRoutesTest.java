@@ -9,38 +9,38 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
-import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
-import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
-import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.own.LocalRouteContainer;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which copies on node1 may share their visitors with a twin on node2. */
 class SpilloverRoutesTest {
-    private static final OfferedRoute ROUTE = Offers.route(SHOP);
-    private static final TraefikEdgeSettings.OfEntryPoint BY_PROXY = Offers.entryPoint(HopChoicesFleet.NODES);
-    private static final TraefikEdgeSettings.OfEntryPoint BY_HEADERS =
-            new TraefikEdgeSettings.OfEntryPoint(List.of(HopChoicesFleet.NODES), List.of(), List.of(), List.of(), "");
+    private static final AdvertisedRoute ROUTE = Offers.route(SHOP);
+    private static final TraefikForwardingSettings.OfEntryPoint BY_PROXY = Offers.entryPoint(HopChoicesFleet.NODES);
+    private static final TraefikForwardingSettings.OfEntryPoint BY_HEADERS =
+            new TraefikForwardingSettings.OfEntryPoint(List.of(HopChoicesFleet.NODES), List.of(), List.of(), List.of(), "");
 
     @TempDir
     Path directory;
 
-    private TraefikEdgeSettings.OfEntryPoint here = BY_PROXY;
-    private TraefikEdgeSettings.OfEntryPoint there = BY_PROXY;
+    private TraefikForwardingSettings.OfEntryPoint here = BY_PROXY;
+    private TraefikForwardingSettings.OfEntryPoint there = BY_PROXY;
     private boolean provenHere = true;
     private boolean remembers;
 
-    private NodeForwardingConfig forwarding(OfferedRoute own, OfferedRoute twin) throws ConfigurationException {
+    private NodeForwardingConfig forwarding(AdvertisedRoute own, AdvertisedRoute twin) throws ConfigurationException {
         HopChoicesFleet fleet = new HopChoicesFleet();
         fleet.has(1, here, own);
         fleet.has(2, there, twin);
@@ -52,21 +52,21 @@ class SpilloverRoutesTest {
                 .with("watcher.yaml", "node: node1", "discovery: {}")
                 .with("services.yaml", "version: 1", "nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}")
                 .read();
-        OwnContainer container =
-                new OwnContainer(OwnContainer.Kind.SERVERS, List.of(), false, false, "", false, remembers);
-        SharedServices.Input known = new SharedServices.Input(
+        LocalRouteContainer container =
+                new LocalRouteContainer(LocalRouteContainer.Kind.SERVERS, List.of(), false, false, "", false, remembers);
+        DiscoveredServicesMergeResult.Input known = new DiscoveredServicesMergeResult.Input(
                 fleet.offers, Map.of(own.key(), container), fleet.choices().known(), "", DeadAndRenamedNodes.ALL_ALIVE);
         return SharedServicesFixture.shared(files.settings(), files.registry(files.settings()), known, Offers.NOW)
                 .registry()
                 .forwarding();
     }
 
-    private boolean shares(OfferedRoute own, OfferedRoute twin) throws ConfigurationException {
+    private boolean shares(AdvertisedRoute own, AdvertisedRoute twin) throws ConfigurationException {
         return !forwarding(own, twin).waysBack().isEmpty();
     }
 
-    private static OfferedRoute with(GuardMiddlewareKind guard, boolean sticky) {
-        return new OfferedRoute(
+    private static AdvertisedRoute with(GuardMiddlewareKind guard, boolean sticky) {
+        return new AdvertisedRoute(
                 ROUTE.router(),
                 ROUTE.service(),
                 ROUTE.port(),
@@ -86,7 +86,7 @@ class SpilloverRoutesTest {
     void aCopyOfAPoolHasAWayBackWithoutAnyChangeOfHaproxysFile() throws Exception {
         NodeForwardingConfig forwarding = forwarding(ROUTE, ROUTE);
 
-        assertThat(forwarding.wayBack(new ServiceName(SHOP), EdgeScheme.HTTPS))
+        assertThat(forwarding.wayBack(new ServiceName(SHOP), EntryPointScheme.HTTPS))
                 .hasValueSatisfying(own -> assertThat(own.address()).hasToString("10.8.0.1:443"));
         assertThat(forwarding.listener().orElseThrow().ownTargets()).isEmpty();
     }
@@ -107,7 +107,7 @@ class SpilloverRoutesTest {
 
     @Test
     void noGuardBecomesEasier() throws Exception {
-        OfferedRoute login = with(GuardMiddlewareKind.LOGIN, false);
+        AdvertisedRoute login = with(GuardMiddlewareKind.LOGIN, false);
 
         assertThat(shares(login, login)).isTrue();
         assertThat(shares(login, ROUTE)).isFalse();
@@ -118,8 +118,8 @@ class SpilloverRoutesTest {
 
     @Test
     void theHopByHeadersSharesOnlyWhereBothNodesBelieveTheVisitorsAddress() throws Exception {
-        OfferedRoute judging = Offers.needing(
-                ROUTE, HeaderHopRequirements.of(HeaderHopRequirements.Level.FORWARDED, "a login", false));
+        AdvertisedRoute judging = Offers.needing(
+                ROUTE, HeaderForwardingRequirements.of(HeaderForwardingRequirements.Level.FORWARDED, "a login", false));
         here = BY_HEADERS;
         there = BY_HEADERS;
 

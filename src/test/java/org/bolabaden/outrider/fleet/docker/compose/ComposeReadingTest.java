@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.cli.importing.Import;
+import org.bolabaden.outrider.cli.importing.ServiceImporter;
 import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
-import org.bolabaden.outrider.cli.importing.traefik.RunningRouters;
+import org.bolabaden.outrider.cli.importing.traefik.RunningTraefikConfig;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.junit.jupiter.api.Assumptions;
@@ -57,8 +57,8 @@ class ComposeReadingTest {
         return program;
     }
 
-    private static ComposeProgram real() {
-        return new ComposeProgram(
+    private static ComposeConfigRunner real() {
+        return new ComposeConfigRunner(
                 List.of(List.of("/no/such/docker", "compose"), List.of(program().toString())));
     }
 
@@ -66,14 +66,14 @@ class ComposeReadingTest {
         Files.writeString(directory.resolve(name), text);
     }
 
-    private String imported(ComposeProgram compose) throws Exception {
+    private String imported(ComposeConfigRunner compose) throws Exception {
         Path file = directory.resolve("compose.yaml");
         return imported(SourceFile.of(file, Files.readAllBytes(file)), compose);
     }
 
-    private static String imported(SourceFile file, ComposeProgram compose) throws Exception {
+    private static String imported(SourceFile file, ComposeConfigRunner compose) throws Exception {
         return ServicesYamlWriter.of(
-                new Import("node1", RunningRouters.NONE).ofFiles(List.of(file), Map.of(), compose), Registry.EMPTY);
+                new ServiceImporter("node1", RunningTraefikConfig.NONE).ofFiles(List.of(file), Map.of(), compose), Registry.EMPTY);
     }
 
     @ParameterizedTest
@@ -92,7 +92,7 @@ class ComposeReadingTest {
         write("compose.yaml", SHOP);
         write(file, text);
 
-        assertThat(imported(real())).contains(expected).isEqualTo(imported(ComposeProgram.NONE));
+        assertThat(imported(real())).contains(expected).isEqualTo(imported(ComposeConfigRunner.NONE));
     }
 
     @ParameterizedTest
@@ -101,7 +101,7 @@ class ComposeReadingTest {
         write("compose.yaml", SHOP + "    profiles: [debug]");
         write(".env", "COMPOSE_PROFILES=other,debug");
 
-        assertThat(imported(installed ? real() : ComposeProgram.NONE)).contains("web.example.org:");
+        assertThat(imported(installed ? real() : ComposeConfigRunner.NONE)).contains("web.example.org:");
     }
 
     @ParameterizedTest
@@ -127,7 +127,7 @@ class ComposeReadingTest {
                         override.startsWith("include") ? "shop.middlewares" : "nothing", "base.middlewares"));
 
         assertThat(imported(real())).contains(followed).doesNotContain(CLOSED);
-        assertThat(imported(ComposeProgram.NONE)).contains(named, CLOSED, "docker compose config");
+        assertThat(imported(ComposeConfigRunner.NONE)).contains(named, CLOSED, "docker compose config");
     }
 
     @Test
@@ -140,7 +140,7 @@ class ComposeReadingTest {
         SourceFile printed =
                 SourceFile.of(Path.of("standard input"), config.getInputStream().readAllBytes());
 
-        assertThat(imported(printed, ComposeProgram.NONE))
+        assertThat(imported(printed, ComposeConfigRunner.NONE))
                 .contains("web.example.org:", "basic_auth: \"/etc/staff-$1\"")
                 .doesNotContain(CLOSED);
     }

@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.cli.importing.Import;
+import org.bolabaden.outrider.cli.importing.ServiceImporter;
 import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
-import org.bolabaden.outrider.cli.importing.traefik.RunningRouters;
+import org.bolabaden.outrider.cli.importing.traefik.RunningTraefikConfig;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
@@ -43,12 +43,12 @@ class ImportTest {
 
     private static String written(
             List<Container> containers, org.bolabaden.outrider.config.registry.Registry existing) {
-        return ServicesYamlWriter.of(new Import("node1", RunningRouters.NONE).ofContainers(containers), existing);
+        return ServicesYamlWriter.of(new ServiceImporter("node1", RunningTraefikConfig.NONE).ofContainers(containers), existing);
     }
 
     private static List<Container> containers(Map<String, String> environment, SourceFile... files)
             throws ConfigurationException {
-        return ComposeProject.read(List.of(files), environment, ComposeProgram.NONE).stream()
+        return ComposeProject.read(List.of(files), environment, ComposeConfigRunner.NONE).stream()
                 .flatMap(project -> project.containers().stream())
                 .toList();
     }
@@ -207,7 +207,7 @@ class ImportTest {
                  {"name": "all@file", "loadBalancer": {"servers": [{"url": "https://whoami.node2.example.org"},
                     {"url": "http://10.8.0.3:8080/"}]}}]
                 """);
-        RunningRouters routers = RunningRouters.read(path -> {
+        RunningTraefikConfig routers = RunningTraefikConfig.read(path -> {
             List<com.fasterxml.jackson.databind.JsonNode> list = new java.util.ArrayList<>();
             new ObjectMapper().readTree(answers.getOrDefault(path, "[]")).forEach(list::add);
             return list;
@@ -222,7 +222,7 @@ class ImportTest {
                 java.util.Optional.empty());
 
         String text = ServicesYamlWriter.of(
-                new Import("node1", routers).ofContainers(List.of(shop)),
+                new ServiceImporter("node1", routers).ofContainers(List.of(shop)),
                 org.bolabaden.outrider.config.registry.Registry.EMPTY);
 
         assertThat(text)

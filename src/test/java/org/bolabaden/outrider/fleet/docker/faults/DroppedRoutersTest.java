@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.LabelSpellChecker;
-import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,9 +37,9 @@ class DroppedRoutersTest {
         return new Container(name, name, "image", all, ports, false, Optional.empty(), Optional.empty(), health);
     }
 
-    private static List<HostNameFault> faults(List<Container> served, Container... dropped) {
+    private static List<SiteRequestPathFault> faults(List<Container> served, Container... dropped) {
         TraefikConfig traefik = served.stream()
-                .map(one -> LabelAdapter.read(one.labels()))
+                .map(one -> LabelConfigParser.read(one.labels()))
                 .reduce(TraefikConfig.EMPTY, TraefikConfig::with);
         List<Container> running =
                 Stream.concat(served.stream(), Stream.of(dropped)).toList();
@@ -47,8 +47,8 @@ class DroppedRoutersTest {
     }
 
     private static String told(Container dropped) {
-        List<HostNameFault> faults = faults(List.of(WIKI), dropped);
-        assertThat(faults).map(HostNameFault::host).containsExactly("shop.example.org");
+        List<SiteRequestPathFault> faults = faults(List.of(WIKI), dropped);
+        assertThat(faults).map(SiteRequestPathFault::host).containsExactly("shop.example.org");
         assertThat(faults.getFirst().fault().outage()).isTrue();
         return faults.getFirst().fault().why() + ". "
                 + faults.getFirst().fault().next();
@@ -132,12 +132,12 @@ class DroppedRoutersTest {
 
     @Test
     void aCopiedRouterNameIsOneFaultOfBothHosts() {
-        List<HostNameFault> faults = faults(
+        List<SiteRequestPathFault> faults = faults(
                 List.of(WIKI),
                 container("shop", ENABLED, RULE),
                 container("till", ENABLED, "traefik.http.routers.shop.rule=Host(`till.example.org`)"));
 
-        assertThat(faults).map(HostNameFault::host).containsExactly("shop.example.org", "till.example.org");
+        assertThat(faults).map(SiteRequestPathFault::host).containsExactly("shop.example.org", "till.example.org");
         assertThat(faults.stream().map(fault -> fault.fault().next()).distinct())
                 .containsExactly("In the labels of till, replace '.routers.shop.' by '.routers.till.'.");
     }

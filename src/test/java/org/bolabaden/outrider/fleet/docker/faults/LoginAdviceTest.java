@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.junit.jupiter.api.Test;
@@ -33,7 +33,7 @@ class LoginAdviceTest {
 
     private static List<Cause> notes(Container... running) {
         TraefikConfig traefik = Stream.of(running)
-                .map(one -> LabelAdapter.read(one.labels()))
+                .map(one -> LabelConfigParser.read(one.labels()))
                 .reduce(TraefikConfig.EMPTY, TraefikConfig::with);
         return new AuthMisconfigurations(List.of(running), traefik, Instant.EPOCH).all();
     }
@@ -41,7 +41,7 @@ class LoginAdviceTest {
     private static String remedy(String address, Container... running) {
         Container photos =
                 site("photos", "routers.photos.middlewares=login", "middlewares.login.forwardauth.address=" + address);
-        return new AuthServerAdvice(List.of(running), LabelAdapter.read(photos.labels()), Optional.of("10.8.0.1"))
+        return new UnreachableAuthServerAdvice(List.of(running), LabelConfigParser.read(photos.labels()), Optional.of("10.8.0.1"))
                 .remedyFor("photos.example.org")
                 .orElse("");
     }

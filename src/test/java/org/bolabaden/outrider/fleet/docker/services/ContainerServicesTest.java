@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
@@ -21,9 +21,9 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.Container.Port;
-import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.OutriderLabels;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +37,7 @@ class ContainerServicesTest {
     @TempDir
     Path directory;
 
-    private static NodeContainers labelled(String label, String value, Port... ports) {
+    private static LocalPublishedServices labelled(String label, String value, Port... ports) {
         return OutriderLabels.read(List.of(new Container(
                 "cache", "web-cache-1", "redis", Map.of(label, value), List.of(ports), false, Optional.empty())));
     }
@@ -46,7 +46,7 @@ class ContainerServicesTest {
         return new Port(inside, published, address, false);
     }
 
-    private org.bolabaden.outrider.config.registry.Registry merged(Map<NodeName, List<PublishedService>> words)
+    private org.bolabaden.outrider.config.registry.Registry merged(Map<NodeName, List<PublishedPortService>> words)
             throws Exception {
         Files.writeString(directory.resolve("services.yaml"), """
                 version: 1
@@ -66,7 +66,7 @@ class ContainerServicesTest {
 
     @Test
     void theSamePortOnTwoNodesIsAPool() throws Exception {
-        List<PublishedService> cache =
+        List<PublishedPortService> cache =
                 labelled("outrider.tcp", "6379", port(6379, 16379, "")).offers();
 
         Service service = merged(Map.of(ONE, cache, TWO, cache))
@@ -122,7 +122,7 @@ class ContainerServicesTest {
     @Test
     void ifOneCopySaysOneAtATimeTheOldestComesFirstAlsoInAPeersReport() throws Exception {
         Port port = port(6379, 16379, "");
-        PublishedService younger =
+        PublishedPortService younger =
                 labelled("outrider.tcp", "6379", port).offers().getFirst().since(Instant.EPOCH.plusSeconds(60));
         ArrayNode report = JsonNodeFactory.instance.arrayNode();
         PublishedServicesJson.write(
@@ -160,7 +160,7 @@ class ContainerServicesTest {
                 "traefik.http.routers.ui.rule", "Host(`ui.example.org`)",
                 "traefik.tcp.routers.db.rule", "HostSNI(`db.example.org`)");
 
-        NodeContainers own = OutriderLabels.read(List.of(new Container(
+        LocalPublishedServices own = OutriderLabels.read(List.of(new Container(
                 "cache", "cache", "redis", labels, List.of(port(6379, 16379, "")), false, Optional.empty())));
 
         assertThat(own.routers()).isEqualTo(Map.of("ui.example.org", meant, "db.example.org", meant));
@@ -171,7 +171,7 @@ class ContainerServicesTest {
     /** HAProxy would refuse all of a file that has a port which another program holds. */
     @Test
     void aPortThatIsTakenOnThisNodeIsNotBoundThere() throws Exception {
-        List<PublishedService> cache =
+        List<PublishedPortService> cache =
                 labelled("outrider.tcp", "16379:6379", port(6379, 26379, "")).offers();
 
         Service service =
@@ -186,15 +186,15 @@ class ContainerServicesTest {
         assertThat(merged(Map.of(
                                 ONE,
                                 List.of(
-                                        new PublishedService(Section.TCP, "MAIL", 26, 1026, Optional.empty()),
-                                        new PublishedService(Section.TCP, "other", 25, 1025, Optional.empty()))))
+                                        new PublishedPortService(ServicesYamlSection.TCP, "MAIL", 26, 1026, Optional.empty()),
+                                        new PublishedPortService(ServicesYamlSection.TCP, "other", 25, 1025, Optional.empty()))))
                         .services())
                 .hasSize(1);
     }
 
     @Test
     void aHostNameIsServedAtThePublishedPort() throws Exception {
-        List<PublishedService> shop = labelled(
+        List<PublishedPortService> shop = labelled(
                         "outrider.http", "Shop.example.org", port(9000, 0, ""), port(80, 8080, "10.8.0.1"))
                 .offers();
 
@@ -202,7 +202,7 @@ class ContainerServicesTest {
                 .service(new ServiceName("shop.example.org"))
                 .orElseThrow();
 
-        assertThat(service.section()).isEqualTo(Section.HTTP);
+        assertThat(service.section()).isEqualTo(ServicesYamlSection.HTTP);
         assertThat(service.backends()).singleElement().hasToString("shop.example.org/node2:8080");
     }
 
@@ -249,7 +249,7 @@ class ContainerServicesTest {
 
     @Test
     void aContainerMayStayItsNodesOwn() {
-        NodeContainers own = OutriderLabels.read(List.of(new Container(
+        LocalPublishedServices own = OutriderLabels.read(List.of(new Container(
                 "dozzle",
                 "dozzle",
                 "dozzle",
@@ -284,7 +284,7 @@ class ContainerServicesTest {
         Map<String, String> labels = Map.of(
                 "outrider.enable", "false", "traefik.http.routers.logs.rule", "Host(`a.example.org`, `b.example.org`)");
 
-        NodeContainers own = OutriderLabels.read(
+        LocalPublishedServices own = OutriderLabels.read(
                 List.of(new Container("logs", "logs", "logs", labels, List.of(), false, Optional.empty())));
 
         assertThat(Contests.withheld(own)).containsExactlyInAnyOrder("a.example.org", "b.example.org");

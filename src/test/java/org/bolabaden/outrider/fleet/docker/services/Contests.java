@@ -9,8 +9,8 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.docker.NodeContainers;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 
@@ -20,7 +20,7 @@ final class Contests {
     private Contests() {}
 
     static ContainerConflictResolver of(
-            Registry files, Map<NodeName, List<PublishedService>> offers, DeadAndRenamedNodes nodes) {
+            Registry files, Map<NodeName, List<PublishedPortService>> offers, DeadAndRenamedNodes nodes) {
         return ContainerConflictResolver.of(
                 files,
                 offers,
@@ -29,13 +29,13 @@ final class Contests {
     }
 
     /** Returns the host names, and routers with their provider, that the labels keep to their node. */
-    static Set<String> withheld(NodeContainers own) {
+    static Set<String> withheld(LocalPublishedServices own) {
         return own.routers().keySet().stream()
                 .filter(name -> own.routers().get(name) == ReplicaMode.THIS_NODE_ONLY)
                 .collect(Collectors.toSet());
     }
 
-    static Registry served(ContainerServices services, Map<NodeName, List<PublishedService>> offers) {
+    static Registry served(ContainerServices services, Map<NodeName, List<PublishedPortService>> offers) {
         return services.with(of(services.registry(), offers, DeadAndRenamedNodes.ALL_ALIVE));
     }
 }

@@ -25,9 +25,9 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.ContainerListParser;
-import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.OutriderLabels;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fuzz.Checks;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,15 +52,15 @@ class OddLabelsTest {
                 Optional.empty());
     }
 
-    private static NodeContainers beside(Container odd) {
+    private static LocalPublishedServices beside(Container odd) {
         return OutriderLabels.read(List.of(container("good", "outrider.tcp", "6379:80", 9001), odd));
     }
 
     @Test
     void aContainerThatIsCalledUnderscoreCacheIsListedWithTheRemedy() {
-        NodeContainers read = beside(container("_cache", "outrider.tcp", "6380:80", 9002));
+        LocalPublishedServices read = beside(container("_cache", "outrider.tcp", "6380:80", 9002));
 
-        assertThat(read.offers()).extracting(PublishedService::name).containsExactly("good");
+        assertThat(read.offers()).extracting(PublishedPortService::name).containsExactly("good");
         assertThat(read.home()).singleElement().asString().contains("_cache", "begins with a letter or a digit");
     }
 
@@ -178,7 +178,7 @@ class OddLabelsTest {
         NodeSettings settings = files.settings();
         ContainerServices services = new ContainerServices(
                 files.registry(settings), NODE, files.registry(settings).nodes(), Set.of(6379, 6380, 6381), Set.of());
-        List<PublishedService> good = OutriderLabels.read(List.of(new Container(
+        List<PublishedPortService> good = OutriderLabels.read(List.of(new Container(
                         "good",
                         "good",
                         "app",

@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.OutriderLabels;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A label or a key that Outrider does not know may keep clients out. Its container stays at its own node, and it is named. */
 class UnknownLabelsTest {
-    private static NodeContainers shop(String label, String value) {
+    private static LocalPublishedServices shop(String label, String value) {
         Map<String, String> labels = Map.of(
                 "outrider.tcp",
                 "6379:80",
@@ -47,7 +47,7 @@ class UnknownLabelsTest {
         "outrider.enable, off"
     })
     void aPlantedLabelKeepsItsContainerAtHome(String label, String value) {
-        NodeContainers read = shop(label, value);
+        LocalPublishedServices read = shop(label, value);
 
         assertThat(read.offers()).isEmpty();
         assertThat(Contests.withheld(read)).containsExactly("admin.example.org");
@@ -59,7 +59,7 @@ class UnknownLabelsTest {
     @ParameterizedTest
     @CsvSource({"outrrider.tcp, outrider.tcp", "Outirder.http, outrider.http"})
     void aMisspeltPrefixIsNamedAndTheOtherLabelsStillCount(String label, String meant) {
-        NodeContainers read = shop(label, "80");
+        LocalPublishedServices read = shop(label, "80");
 
         assertThat(read.offers()).isNotEmpty();
         assertThat(read.home()).singleElement().asString().contains(label, "expected " + meant);
@@ -81,7 +81,7 @@ class UnknownLabelsTest {
         PeerContainers heard = new PeerContainers(Map.of(other, PublishedServicesJson.read(told)));
 
         assertThat(heard.understood().get(other))
-                .extracting(PublishedService::name)
+                .extracting(PublishedPortService::name)
                 .containsExactly("shop.example.org");
         assertThat(heard.refused()).singleElement().asString().contains("shop", "planted", "upgrade this node");
     }

@@ -9,12 +9,12 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 class EncryptedKeyExchangeTest {
-    private static final PeerKey TOKEN = PeerKey.of("the-token-of-this-fleet");
-    private static final PeerRequest QUESTION = new PeerRequest("birch", "nonce", "random");
+    private static final PeerHmacKey TOKEN = PeerHmacKey.of("the-token-of-this-fleet");
+    private static final PeerRequestNonces QUESTION = new PeerRequestNonces("birch", "nonce", "random");
     private static final String SECRET = "-----BEGIN PRIVATE KEY-----";
 
     private final EncryptedKeyExchange asker = new EncryptedKeyExchange();
-    private final PeerKey request = EncryptedKeyExchange.keyOf(TOKEN, "abc", asker.publicKey());
+    private final PeerHmacKey request = EncryptedKeyExchange.keyOf(TOKEN, "abc", asker.publicKey());
 
     private String answer() throws GeneralSecurityException {
         return new EncryptedKeyExchange().close(SECRET, request, QUESTION, asker.publicKey());
@@ -38,10 +38,10 @@ class EncryptedKeyExchangeTest {
     @Test
     void anAnswerUnderAnotherTokenOrToAnotherQuestionIsRefused() {
         assertRefused(() -> asker.open(
-                answer(), EncryptedKeyExchange.keyOf(PeerKey.of("another"), "abc", asker.publicKey()), QUESTION));
+                answer(), EncryptedKeyExchange.keyOf(PeerHmacKey.of("another"), "abc", asker.publicKey()), QUESTION));
         assertRefused(
                 () -> asker.open(answer(), EncryptedKeyExchange.keyOf(TOKEN, "abd", asker.publicKey()), QUESTION));
-        assertRefused(() -> asker.open(answer(), request, new PeerRequest("birch", "nonce", "other")));
+        assertRefused(() -> asker.open(answer(), request, new PeerRequestNonces("birch", "nonce", "other")));
     }
 
     @Test

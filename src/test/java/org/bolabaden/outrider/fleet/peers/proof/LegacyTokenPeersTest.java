@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Only who has just sent the token may be sent it. */
 class LegacyTokenPeersTest {
-    private static final PeerKey KEY = PeerKey.of("s3cret");
+    private static final PeerHmacKey KEY = PeerHmacKey.of("s3cret");
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final InetAddress NODE = InetAddress.ofLiteral("10.8.0.2");
 
@@ -78,7 +78,7 @@ class LegacyTokenPeersTest {
 
     @Test
     void whoKnowsTheLastTokenDoesNotKnowTheNext() {
-        callers.called(NODE, PeerKey.of("last"), INTERVAL);
+        callers.called(NODE, PeerHmacKey.of("last"), INTERVAL);
 
         assertThat(know("10.8.0.2")).isFalse();
     }

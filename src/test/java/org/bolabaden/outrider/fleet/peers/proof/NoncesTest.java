@@ -17,13 +17,13 @@ class NoncesTest {
         now.addAndGet(time.toNanos());
     }
 
-    private static PeerRequest with(String nonce, String random) {
-        return new PeerRequest("node1", nonce, random);
+    private static PeerRequestNonces with(String nonce, String random) {
+        return new PeerRequestNonces("node1", nonce, random);
     }
 
     @Test
     void aQuestionIsAnsweredOnce() {
-        PeerRequest question = with(nonces.current(), "a");
+        PeerRequestNonces question = with(nonces.current(), "a");
 
         assertThat(nonces.take(question)).isTrue();
         assertThat(nonces.take(question)).isFalse();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Under which services Traefik counts the requests of a router. */
 class CountedServicesTest {
     private final Map<String, List<String>> counted =
-            FileAdapter.read("routes.yaml", """
+            FileConfigParser.read("routes.yaml", """
             http:
               routers:
                 split: {rule: "Host(`a.example.org`)", service: split}

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
-import org.bolabaden.outrider.config.registry.checks.StatusRanges;
+import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.TcpExpectation;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -45,7 +45,7 @@ final class Backends {
     private Optional<URI> url = Optional.empty();
     private Duration interval = Duration.ofSeconds(2);
     private Duration timeout = Duration.ofMillis(500);
-    private StatusRanges status = StatusRanges.DEFAULT;
+    private HttpStatusRanges status = HttpStatusRanges.DEFAULT;
     private Weight weight = Weight.DEFAULT;
     private UpstreamTls tls = UpstreamTls.DEFAULT;
 
@@ -175,7 +175,7 @@ final class Backends {
     }
 
     Backends status(String value) {
-        status = StatusRanges.parse(value);
+        status = HttpStatusRanges.parse(value);
         return this;
     }
 

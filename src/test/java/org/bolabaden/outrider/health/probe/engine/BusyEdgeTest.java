@@ -15,8 +15,8 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
-import org.bolabaden.outrider.health.probe.CheckBudgetCharge;
+import org.bolabaden.outrider.health.budget.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.health.probe.CheckThrottlePolicy;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.TestingCertificates;
@@ -31,7 +31,7 @@ class BusyEdgeTest {
     private static final Duration HANDSHAKE = Duration.ofSeconds(1);
 
     private final TestingCertificates certificates = new TestingCertificates();
-    private final EdgeProbeBudget budget = new EdgeProbeBudget(() -> 0);
+    private final TraefikProbeRateLimiter budget = new TraefikProbeRateLimiter(() -> 0);
 
     @TempDir
     Path directory;
@@ -46,7 +46,7 @@ class BusyEdgeTest {
     @Test
     void theHandshakeTimesOutAtAnEdgeThatAnswersNothing() throws Exception {
         assertThat(outcome()).isEqualTo("tls:timeout");
-        assertThat(budget.spend(EdgeProbeBudget.Cost.HANDSHAKE)).isPositive();
+        assertThat(budget.spend(TraefikProbeRateLimiter.Cost.HANDSHAKE)).isPositive();
     }
 
     private String outcome() throws Exception {
@@ -82,8 +82,8 @@ class BusyEdgeTest {
         }
 
         @Override
-        public Optional<CheckBudgetCharge> charge(Backend backend, boolean doubted) {
-            return Optional.of(new CheckBudgetCharge(budget, CheckBudgetCharge.Urgency.FIRST));
+        public Optional<CheckThrottlePolicy> charge(Backend backend, boolean doubted) {
+            return Optional.of(new CheckThrottlePolicy(budget, CheckThrottlePolicy.Urgency.FIRST));
         }
     }
 }

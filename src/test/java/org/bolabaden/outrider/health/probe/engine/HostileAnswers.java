@@ -25,7 +25,7 @@ import org.bolabaden.outrider.fuzz.RespGrammar;
 import org.bolabaden.outrider.fuzz.Target;
 import org.bolabaden.outrider.health.probe.DefaultGatewayReader;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
-import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
+import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 import org.bolabaden.outrider.health.probe.protocols.DnsProber;
 import org.bolabaden.outrider.health.probe.protocols.NextStep;
 import org.bolabaden.outrider.health.probe.protocols.Prober;
@@ -110,10 +110,10 @@ public final class HostileAnswers {
             throw new IllegalStateException("it is sent from place to place without end");
         }
         Prober conversation = source.begin();
-        NextStep turn = conversation.connected(Instant.EPOCH, ProbeTargetDetails.NOTHING);
+        NextStep turn = conversation.connected(Instant.EPOCH, ProbeResultDetails.NOTHING);
         if (turn instanceof NextStep.Prepare prepare) {
             prepare.work().run();
-            turn = conversation.connected(Instant.EPOCH, ProbeTargetDetails.NOTHING);
+            turn = conversation.connected(Instant.EPOCH, ProbeResultDetails.NOTHING);
         }
         byte[] answer = turn instanceof NextStep.Say said ? numbered(source, said, input) : input;
         for (ByteBuffer piece : Fragments.of(answer)) {

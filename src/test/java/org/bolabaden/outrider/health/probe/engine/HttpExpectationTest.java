@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.checks.HeaderValue;
+import org.bolabaden.outrider.config.registry.checks.ExpectedHeaderValue;
 import org.bolabaden.outrider.config.registry.checks.Regex;
-import org.bolabaden.outrider.config.registry.checks.StatusRanges;
+import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
 import org.bolabaden.outrider.health.probe.protocols.BodyReader;
 import org.junit.jupiter.api.AfterAll;
@@ -35,32 +35,32 @@ class HttpExpectationTest {
 
     private static Check.Http.Expectation headers(String name, String written) {
         return new Check.Http.Expectation(
-                StatusRanges.DEFAULT,
+                HttpStatusRanges.DEFAULT,
                 Optional.empty(),
                 Optional.empty(),
-                Map.of(name, HeaderValue.parse(written)),
+                Map.of(name, ExpectedHeaderValue.parse(written)),
                 Map.of(),
                 Map.of());
     }
 
     private static Check.Http.Expectation identity(String name, String written) {
         return new Check.Http.Expectation(
-                StatusRanges.DEFAULT,
+                HttpStatusRanges.DEFAULT,
                 Optional.empty(),
                 Optional.empty(),
                 Map.of(),
                 Map.of(),
-                Map.of(name, HeaderValue.parse(written)));
+                Map.of(name, ExpectedHeaderValue.parse(written)));
     }
 
     private static Check.Http.Expectation body(Optional<String> text, String regex, Map<String, String> json) {
         return new Check.Http.Expectation(
-                StatusRanges.DEFAULT, text, Optional.of(regex).map(Regex::new), Map.of(), json, Map.of());
+                HttpStatusRanges.DEFAULT, text, Optional.of(regex).map(Regex::new), Map.of(), json, Map.of());
     }
 
     private static Check.Http.Expectation json(String pointer, String value) {
         return new Check.Http.Expectation(
-                StatusRanges.DEFAULT, Optional.empty(), Optional.empty(), Map.of(), Map.of(pointer, value), Map.of());
+                HttpStatusRanges.DEFAULT, Optional.empty(), Optional.empty(), Map.of(), Map.of(pointer, value), Map.of());
     }
 
     private static String outcome(String answer, Check.Http.Expectation expectation) throws Exception {
@@ -147,9 +147,9 @@ class HttpExpectationTest {
     @Test
     void aCompressedBodyIsNotUnpacked() throws Exception {
         String packed = "HTTP/1.1 200 OK\r\nContent-Encoding: gzip\r\n\r\nok";
-        assertThat(outcome(packed, Check.Http.Expectation.of(StatusRanges.DEFAULT, Optional.of("ok"))))
+        assertThat(outcome(packed, Check.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.of("ok"))))
                 .isEqualTo("protocol:compressed");
-        assertThat(outcome(packed, Check.Http.Expectation.of(StatusRanges.DEFAULT, Optional.empty())))
+        assertThat(outcome(packed, Check.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.empty())))
                 .isEqualTo("passed");
     }
 

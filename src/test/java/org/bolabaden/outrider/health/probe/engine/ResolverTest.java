@@ -36,7 +36,7 @@ class ResolverTest {
     private NameService names = name -> List.of(FIRST);
     private long now = 1_000;
     private final List<String> moves = new ArrayList<>();
-    private final DescriptorShortage shortage = new DescriptorShortage();
+    private final FileDescriptorShortage shortage = new FileDescriptorShortage();
     private final Resolver resolver = new Resolver(
             name -> names.resolve(name),
             shortage,

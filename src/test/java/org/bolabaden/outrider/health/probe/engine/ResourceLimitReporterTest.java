@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ResourceLimitReporterTest {
     private final List<Event> events = new ArrayList<>();
     private final ResourceLimitReporter limits =
-            new ResourceLimitReporter(events::add, new ProbeCounters(), new DescriptorShortage());
+            new ResourceLimitReporter(events::add, new ProbeCounters(), new FileDescriptorShortage());
     private long now = 1_000;
 
     private void later(int seconds) {
@@ -45,7 +45,7 @@ class ResourceLimitReporterTest {
 
     @Test
     void aFailureIsSpoiltByAShortageThatWasSeenSinceItBegan() {
-        DescriptorShortage shortage = new DescriptorShortage();
+        FileDescriptorShortage shortage = new FileDescriptorShortage();
         assertThat(shortage.mayHaveCaused(10)).isFalse();
 
         shortage.seen(20);

@@ -19,7 +19,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
+import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -48,7 +48,7 @@ class Http2ProberTest {
         Check.Grpc check = new Check.Grpc(common, "a", Optional.empty(), Optional.empty());
         Prober begun =
                 GrpcProber.Source.of(check, "app", false, "outrider/test").begin();
-        assertThat(begun.connected(Instant.EPOCH, ProbeTargetDetails.NOTHING)).isInstanceOf(NextStep.Say.class);
+        assertThat(begun.connected(Instant.EPOCH, ProbeResultDetails.NOTHING)).isInstanceOf(NextStep.Say.class);
         return begun;
     }
 

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.checks.HeaderValue;
-import org.bolabaden.outrider.config.registry.checks.StatusRanges;
+import org.bolabaden.outrider.config.registry.checks.ExpectedHeaderValue;
+import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
-import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
+import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,7 +23,7 @@ class HttpResponseHeadersTest {
     private static final Check.Http.Request REQUEST = new Check.Http.Request("GET", "/", Optional.empty(), Map.of());
     private static final Check.Http.Request FOLLOWING =
             new Check.Http.Request("GET", "/", Optional.empty(), Map.of(), true);
-    private static final StatusRanges SUCCESS = new StatusRanges(List.of(new StatusRanges.Range(200, 299)));
+    private static final HttpStatusRanges SUCCESS = new HttpStatusRanges(List.of(new HttpStatusRanges.Range(200, 299)));
 
     private static ByteBuffer bytes(String text) {
         return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
@@ -38,16 +38,16 @@ class HttpResponseHeadersTest {
     }
 
     private static Check.Http.Expectation expecting(
-            Optional<String> body, Map<String, HeaderValue> headers, Map<String, HeaderValue> identity) {
+            Optional<String> body, Map<String, ExpectedHeaderValue> headers, Map<String, ExpectedHeaderValue> identity) {
         return new Check.Http.Expectation(SUCCESS, body, Optional.empty(), headers, Map.of(), identity);
     }
 
     private static Prober expecting(String header, String value) {
-        return awaiting(expecting(Optional.empty(), Map.of(header, HeaderValue.parse(value)), Map.of()), REQUEST);
+        return awaiting(expecting(Optional.empty(), Map.of(header, ExpectedHeaderValue.parse(value)), Map.of()), REQUEST);
     }
 
     private static Prober identified(String header, String value) {
-        return awaiting(expecting(Optional.empty(), Map.of(), Map.of(header, HeaderValue.parse(value))), REQUEST);
+        return awaiting(expecting(Optional.empty(), Map.of(), Map.of(header, ExpectedHeaderValue.parse(value))), REQUEST);
     }
 
     private static NextStep body(String answer) {
@@ -111,7 +111,7 @@ class HttpResponseHeadersTest {
 
         Prober there = ((NextStep.Reconnect) next).next().begin();
         ByteBuffer asked = ByteBuffer.allocate(1_000);
-        ((NextStep.Say) there.connected(Instant.EPOCH, ProbeTargetDetails.NOTHING)).writeTo(asked);
+        ((NextStep.Say) there.connected(Instant.EPOCH, ProbeResultDetails.NOTHING)).writeTo(asked);
         assertThat(new String(asked.array(), StandardCharsets.US_ASCII)).startsWith("GET /there HTTP/1.1");
     }
 

@@ -16,11 +16,11 @@ enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, Failover
     WITHOUT_THE_EPOCH_RULE {
         @Override
         public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
-            CurrentPrimary standing = now.standing();
+            LastPrimaryDecision standing = now.standing();
             return FailoverRules.decide(
                     standing(
                             now,
-                            new CurrentPrimary(standing.primary(), Epoch.ZERO, standing.since(), false, "", Map.of())),
+                            new LastPrimaryDecision(standing.primary(), Epoch.ZERO, standing.since(), false, "", Map.of())),
                     listed);
         }
     },
@@ -146,7 +146,7 @@ enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, Failover
         }
     };
 
-    private static FailoverInput standing(FailoverInput now, CurrentPrimary standing) {
+    private static FailoverInput standing(FailoverInput now, LastPrimaryDecision standing) {
         return new FailoverInput(now.roster(), now.heard(), now.roles(), standing, now.now());
     }
 

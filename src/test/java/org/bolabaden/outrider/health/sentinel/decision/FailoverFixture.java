@@ -30,17 +30,17 @@ public final class FailoverFixture {
     static final Endpoint STRANGER = new Endpoint("node9", 6379);
 
     private final Map<SentinelId, Endpoint> sentinels = new HashMap<>();
-    private MasterTracker follower;
+    private SentinelPrimaryDetector follower;
     private Instant now = START;
 
-    private FailoverFixture(int count, Optional<Duration> isolation, CurrentPrimary standing) {
+    private FailoverFixture(int count, Optional<Duration> isolation, LastPrimaryDecision standing) {
         this(IntStream.rangeClosed(1, count).mapToObj(FailoverFixture::place).toList(), Set.of(), isolation, standing);
     }
 
     private FailoverFixture(
-            List<Endpoint> places, Set<String> ownHosts, Optional<Duration> isolation, CurrentPrimary standing) {
+            List<Endpoint> places, Set<String> ownHosts, Optional<Duration> isolation, LastPrimaryDecision standing) {
         IntStream.rangeClosed(1, places.size()).forEach(i -> sentinels.put(sentinel(i), places.get(i - 1)));
-        follower = MasterTracker.begin(
+        follower = SentinelPrimaryDetector.begin(
                 new TrackedMaster(SERVICE, MASTER, List.copyOf(sentinels.values()), listed(), isolation, ownHosts),
                 standing,
                 FailoverHistory.NONE,
@@ -49,19 +49,19 @@ public final class FailoverFixture {
 
     /** Three sentinels, and nothing known. */
     static FailoverFixture fresh() {
-        return new FailoverFixture(3, Optional.empty(), CurrentPrimary.NONE);
+        return new FailoverFixture(3, Optional.empty(), LastPrimaryDecision.NONE);
     }
 
     static FailoverFixture with(int sentinels) {
-        return new FailoverFixture(sentinels, Optional.empty(), CurrentPrimary.NONE);
+        return new FailoverFixture(sentinels, Optional.empty(), LastPrimaryDecision.NONE);
     }
 
     /** The follower runs on that host, and nothing is known. */
     public static FailoverFixture on(String host, List<Endpoint> sentinels) {
-        return new FailoverFixture(sentinels, Set.of(host), Optional.empty(), CurrentPrimary.NONE);
+        return new FailoverFixture(sentinels, Set.of(host), Optional.empty(), LastPrimaryDecision.NONE);
     }
 
-    static FailoverFixture restored(CurrentPrimary standing) {
+    static FailoverFixture restored(LastPrimaryDecision standing) {
         return new FailoverFixture(3, Optional.empty(), standing);
     }
 
@@ -71,7 +71,7 @@ public final class FailoverFixture {
     }
 
     static FailoverFixture calm(Duration isolation) {
-        return new FailoverFixture(3, Optional.of(isolation), CurrentPrimary.NONE)
+        return new FailoverFixture(3, Optional.of(isolation), LastPrimaryDecision.NONE)
                 .master(OLD)
                 .all(OLD, 1);
     }
@@ -100,7 +100,7 @@ public final class FailoverFixture {
         return now;
     }
 
-    public MasterTracker follower() {
+    public SentinelPrimaryDetector follower() {
         return follower;
     }
 

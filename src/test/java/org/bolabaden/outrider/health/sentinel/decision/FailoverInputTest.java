@@ -28,8 +28,8 @@ class FailoverInputTest {
     private static final Instant LATELY = NOW.minus(FailoverInput.OUTLIER);
     private static final SentinelQuorum ROSTER =
             new SentinelQuorum(Set.of(sentinel(1), sentinel(2), sentinel(3)), 3, Set.of(), Set.of(), Set.of());
-    private static final CurrentPrimary STANDING =
-            CurrentPrimary.offering(OLD, new Epoch(1), START, false, "a test says so");
+    private static final LastPrimaryDecision STANDING =
+            LastPrimaryDecision.offering(OLD, new Epoch(1), START, false, "a test says so");
 
     private final Map<SentinelId, Sentinel> heard = new HashMap<>();
 

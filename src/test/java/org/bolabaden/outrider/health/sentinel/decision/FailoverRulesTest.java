@@ -330,7 +330,7 @@ class FailoverRulesTest {
 
     private static FailoverFixture offeredAt(long epoch) {
         return FailoverFixture.restored(
-                CurrentPrimary.offering(NEW, new Epoch(epoch), FailoverFixture.START, false, "it was proven then"));
+                LastPrimaryDecision.offering(NEW, new Epoch(epoch), FailoverFixture.START, false, "it was proven then"));
     }
 
     @Test

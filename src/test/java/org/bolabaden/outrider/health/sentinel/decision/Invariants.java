@@ -57,7 +57,7 @@ final class Invariants implements SimulatedOutrider.Witness {
         return seen;
     }
 
-    private void note(MasterTracker before, MasterTracker after) {
+    private void note(SentinelPrimaryDetector before, SentinelPrimaryDetector after) {
         if (after.isolated()) {
             seen.add(Seen.ISOLATED);
         }
@@ -72,7 +72,7 @@ final class Invariants implements SimulatedOutrider.Witness {
     }
 
     @Override
-    public void stepped(SimulatedOutrider outrider, SentinelUpdate signal, MasterTracker before, MasterTracker after) {
+    public void stepped(SimulatedOutrider outrider, SentinelUpdate signal, SentinelPrimaryDetector before, SentinelPrimaryDetector after) {
         note(before, after);
         offersOnlyWhatIsListed(outrider, after);
         if (!byEpochs) {
@@ -93,29 +93,29 @@ final class Invariants implements SimulatedOutrider.Witness {
         }
     }
 
-    private static void require(boolean holds, String what, MasterTracker after) {
+    private static void require(boolean holds, String what, SentinelPrimaryDetector after) {
         if (!holds) {
             throw new Violation(what + ": " + after.standing() + "; " + after.ruling());
         }
     }
 
-    private static void offersOnlyWhatIsListed(SimulatedOutrider outrider, MasterTracker after) {
+    private static void offersOnlyWhatIsListed(SimulatedOutrider outrider, SentinelPrimaryDetector after) {
         after.primary()
                 .offered()
                 .ifPresent(backend ->
                         require(outrider.listed().containsValue(backend), "1 offers who is not listed", after));
     }
 
-    private static void neverStepsBackInEpoch(MasterTracker before, MasterTracker after) {
-        CurrentPrimary then = before.standing();
-        CurrentPrimary now = after.standing();
+    private static void neverStepsBackInEpoch(SentinelPrimaryDetector before, SentinelPrimaryDetector after) {
+        LastPrimaryDecision then = before.standing();
+        LastPrimaryDecision now = after.standing();
         boolean setUpAnew = after.ruling() instanceof FailoverDecision.Confirm
                 && then.primary().equals(now.primary());
         require(!then.epoch().after(now.epoch()) || setUpAnew, "2 steps back from epoch " + then.epoch(), after);
     }
 
     /** The rule of succession, in truth: the last one followed this one, which a majority names. */
-    private boolean gaveWay(MasterTracker before, Endpoint primary) {
+    private boolean gaveWay(SentinelPrimaryDetector before, Endpoint primary) {
         Optional<Integer> last = before.standing().primary().map(World::redisOf);
         int next = World.redisOf(primary);
         return last.filter(old -> world.redis().get(old).followedSince(next, world.now() - FRESH))
@@ -124,7 +124,7 @@ final class Invariants implements SimulatedOutrider.Witness {
     }
 
     /** What was voted for came to nothing: the one that it promoted has not answered for long, and a majority names this one. */
-    private boolean givenUp(SimulatedOutrider outrider, MasterTracker before, Endpoint primary) {
+    private boolean givenUp(SimulatedOutrider outrider, SentinelPrimaryDetector before, Endpoint primary) {
         return before.standing().byVotes()
                 && before.standing()
                         .primary()
@@ -134,7 +134,7 @@ final class Invariants implements SimulatedOutrider.Witness {
                 && world.truth().isNamedAtAll(World.redisOf(primary));
     }
 
-    private void isProven(MasterTracker before, MasterTracker after, Endpoint primary, boolean gaveWay) {
+    private void isProven(SentinelPrimaryDetector before, SentinelPrimaryDetector after, Endpoint primary, boolean gaveWay) {
         int chosen = World.redisOf(primary);
         long epoch = after.standing().epoch().value();
         boolean elected = world.truth().isNamed(chosen, epoch) || world.truth().isVoted(chosen, epoch);
@@ -145,14 +145,14 @@ final class Invariants implements SimulatedOutrider.Witness {
                 after);
     }
 
-    private void isNotStale(SimulatedOutrider outrider, MasterTracker after, Endpoint primary, boolean gaveWay) {
+    private void isNotStale(SimulatedOutrider outrider, SentinelPrimaryDetector after, Endpoint primary, boolean gaveWay) {
         long floor = floors.getOrDefault(outrider.id, -1L);
         long elected = world.truth()
                 .elected(World.redisOf(primary), after.standing().epoch().value());
         require(elected >= floor || gaveWay, "4 " + primary + " is stale: one was confirmed at epoch " + floor, after);
     }
 
-    private void raiseFloor(SimulatedOutrider outrider, MasterTracker after) {
+    private void raiseFloor(SimulatedOutrider outrider, SentinelPrimaryDetector after) {
         after.standing()
                 .primary()
                 .map(World::redisOf)
@@ -161,8 +161,8 @@ final class Invariants implements SimulatedOutrider.Witness {
                 .ifPresent(confirmed -> floors.merge(outrider.id, confirmed, Math::max));
     }
 
-    private void isTheSameForAll(MasterTracker after) {
-        CurrentPrimary standing = after.standing();
+    private void isTheSameForAll(SentinelPrimaryDetector after) {
+        LastPrimaryDecision standing = after.standing();
         long epoch = standing.epoch().value();
         boolean settled =
                 world.truth().isNamed(standing.primary().map(World::redisOf).orElse(-1), epoch)

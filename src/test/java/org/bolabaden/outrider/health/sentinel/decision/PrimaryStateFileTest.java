@@ -26,7 +26,7 @@ class PrimaryStateFileTest {
     @TempDir
     Path directory;
 
-    private static PrimaryStateFile memory(CurrentPrimary standing) {
+    private static PrimaryStateFile memory(LastPrimaryDecision standing) {
         Failover failover = new Failover(
                 SERVICE,
                 Optional.of(A),
@@ -42,10 +42,10 @@ class PrimaryStateFileTest {
     @Test
     void whatIsWrittenIsReadAgain() throws IOException {
         Path file = PrimaryStateFile.in(directory.resolve("not-there-yet"));
-        for (CurrentPrimary standing : List.of(
-                CurrentPrimary.NONE,
-                CurrentPrimary.offering(B, new Epoch(7), NOW, true, "proof"),
-                CurrentPrimary.offering(A, new Epoch(7), NOW, false, "proof").deposed(new Epoch(8), NOW, "why"))) {
+        for (LastPrimaryDecision standing : List.of(
+                LastPrimaryDecision.NONE,
+                LastPrimaryDecision.offering(B, new Epoch(7), NOW, true, "proof"),
+                LastPrimaryDecision.offering(A, new Epoch(7), NOW, false, "proof").deposed(new Epoch(8), NOW, "why"))) {
             memory(standing).write(file);
 
             assertThat(PrimaryStateFile.read(file)).isEqualTo(memory(standing));
@@ -75,11 +75,11 @@ class PrimaryStateFileTest {
 
     @Test
     void whatIsToldOfPastFailoversDecidesNothing() {
-        CurrentPrimary standing = CurrentPrimary.offering(B, new Epoch(7), NOW, true, "proof");
+        LastPrimaryDecision standing = LastPrimaryDecision.offering(B, new Epoch(7), NOW, true, "proof");
         PrimaryStateFile without = new PrimaryStateFile(
                 Map.of(SERVICE, new SavedPrimary(SERVICE, "sentinel redis-main", standing, List.of())));
 
         assertThat(without.decidesLike(memory(standing))).isTrue();
-        assertThat(without.decidesLike(memory(CurrentPrimary.NONE))).isFalse();
+        assertThat(without.decidesLike(memory(LastPrimaryDecision.NONE))).isFalse();
     }
 }

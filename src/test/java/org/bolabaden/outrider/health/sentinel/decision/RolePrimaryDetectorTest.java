@@ -32,7 +32,7 @@ class RolePrimaryDetectorTest {
 
     private RolePrimaryDetector election = RolePrimaryDetector.begin(
             new TrackedMaster(SERVICE, "", List.of(), LISTED, Optional.empty()),
-            CurrentPrimary.NONE,
+            LastPrimaryDecision.NONE,
             FailoverHistory.NONE,
             START);
     private Instant now = START;

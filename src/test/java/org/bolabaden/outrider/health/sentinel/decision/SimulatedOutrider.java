@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 final class SimulatedOutrider {
     /** What is looked at after each step. */
     interface Witness {
-        void stepped(SimulatedOutrider outrider, SentinelUpdate signal, MasterTracker before, MasterTracker after);
+        void stepped(SimulatedOutrider outrider, SentinelUpdate signal, SentinelPrimaryDetector before, SentinelPrimaryDetector after);
     }
 
     private static final Instant START = Instant.parse("2026-11-28T10:00:00Z");
@@ -37,7 +37,7 @@ final class SimulatedOutrider {
     private long offset;
     private long nextTick;
     private int life;
-    private MasterTracker follower;
+    private SentinelPrimaryDetector follower;
 
     SimulatedOutrider(
             int id,
@@ -54,7 +54,7 @@ final class SimulatedOutrider {
         this.witness = witness;
         asked = new long[world.redis().size()];
         answered = new long[world.redis().size()];
-        follower = MasterTracker.begin(followed, CurrentPrimary.NONE, FailoverHistory.NONE, at());
+        follower = SentinelPrimaryDetector.begin(followed, LastPrimaryDecision.NONE, FailoverHistory.NONE, at());
         followed.sentinels().forEach(this::link);
         world.time().in(1L + id, () -> world.time().every(PULSE, this::pulse));
     }
@@ -63,7 +63,7 @@ final class SimulatedOutrider {
         links.add(new SentinelLink(address, directory.nodeAt(address), this, world, directory));
     }
 
-    MasterTracker follower() {
+    SentinelPrimaryDetector follower() {
         return follower;
     }
 
@@ -83,15 +83,15 @@ final class SimulatedOutrider {
 
     /** Starts again, from what is on disk, or from nothing. */
     void restart(boolean forgetting) {
-        restart(forgetting ? CurrentPrimary.NONE : follower.standing());
+        restart(forgetting ? LastPrimaryDecision.NONE : follower.standing());
     }
 
     /** Starts again, from that. */
-    void restart(CurrentPrimary disk) {
+    void restart(LastPrimaryDecision disk) {
         life++;
         Arrays.fill(answered, world.now());
         links.forEach(SentinelLink::drop);
-        follower = MasterTracker.begin(followed, disk, FailoverHistory.NONE, at());
+        follower = SentinelPrimaryDetector.begin(followed, disk, FailoverHistory.NONE, at());
     }
 
     /** {@code outrider forget-primary}. */
@@ -109,7 +109,7 @@ final class SimulatedOutrider {
     }
 
     void step(SentinelUpdate signal) {
-        MasterTracker before = follower;
+        SentinelPrimaryDetector before = follower;
         follower = follower.next(signal, election);
         witness.stepped(this, signal, before, follower);
         if (signal instanceof SentinelUpdate.Viewed seen) {

@@ -128,14 +128,14 @@ public final class SimulatedSentinels {
 
     /** A new process on that node, with what the disk has; a memory that cannot be read is none. */
     public void restart(int node, Path file) {
-        CurrentPrimary found;
+        LastPrimaryDecision found;
         try {
             PrimaryStateFile memory = PrimaryStateFile.read(file);
             found = memory.services().containsKey(SERVICE)
                     ? memory.services().get(SERVICE).standing()
-                    : CurrentPrimary.NONE;
+                    : LastPrimaryDecision.NONE;
         } catch (IOException unreadable) {
-            found = CurrentPrimary.NONE;
+            found = LastPrimaryDecision.NONE;
         }
         SimulatedOutrider outrider = world.outriders().get(node);
         if (!found.equals(outrider.follower().standing())) {

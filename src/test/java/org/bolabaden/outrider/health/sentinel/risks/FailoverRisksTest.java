@@ -19,14 +19,14 @@ import org.bolabaden.outrider.health.sentinel.answers.AttachedReplicas;
 import org.bolabaden.outrider.health.sentinel.answers.Epoch;
 import org.bolabaden.outrider.health.sentinel.answers.MasterView;
 import org.bolabaden.outrider.health.sentinel.answers.MinReplicas;
-import org.bolabaden.outrider.health.sentinel.answers.PrimaryFacts;
+import org.bolabaden.outrider.health.sentinel.answers.PrimaryServerInfo;
 import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
 import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
 import org.bolabaden.outrider.health.sentinel.answers.SentinelReplicaView;
-import org.bolabaden.outrider.health.sentinel.answers.WriteLimits;
+import org.bolabaden.outrider.health.sentinel.answers.WriteRefusalConditions;
 import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
 import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
-import org.bolabaden.outrider.health.sentinel.sessions.SentinelFacts;
+import org.bolabaden.outrider.health.sentinel.sessions.SentinelReadinessInfo;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,10 +38,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FailoverRisksTest {
     private static final ServiceName SERVICE = new ServiceName("redis-main");
     private static final Instant START = Instant.parse("2026-03-01T10:00:00Z");
-    private static final SentinelFacts.Timers CALM = new SentinelFacts.Timers(false, false, 2_000, 30_000);
+    private static final SentinelReadinessInfo.Timers CALM = new SentinelReadinessInfo.Timers(false, false, 2_000, 30_000);
 
     private final Map<Endpoint, SentinelId> ids = new TreeMap<>();
-    private final Map<Endpoint, SentinelFacts> said = new HashMap<>();
+    private final Map<Endpoint, SentinelReadinessInfo> said = new HashMap<>();
     private final Map<Endpoint, RedisRole> roles = new HashMap<>();
     private final Map<Endpoint, String> silent = new HashMap<>();
     private final Set<Endpoint> unpromotable = new HashSet<>();
@@ -50,7 +50,7 @@ class FailoverRisksTest {
     private boolean refusingLogins;
     private final List<Endpoint> lagging = new ArrayList<>();
     private long fullCopies;
-    private PrimaryFacts facts = PrimaryFacts.NONE;
+    private PrimaryServerInfo facts = PrimaryServerInfo.NONE;
 
     @BeforeEach
     void threeHosts() {
@@ -85,16 +85,16 @@ class FailoverRisksTest {
         return new MasterView(redis(1), Epoch.ZERO, Set.of());
     }
 
-    private List<SentinelFacts.Peer> peersOf(Endpoint at, SentinelFacts.Peer... changed) {
-        Map<SentinelId, SentinelFacts.Peer> peers = new HashMap<>();
-        ids.forEach((address, id) -> peers.put(id, new SentinelFacts.Peer(id, address, false)));
+    private List<SentinelReadinessInfo.Peer> peersOf(Endpoint at, SentinelReadinessInfo.Peer... changed) {
+        Map<SentinelId, SentinelReadinessInfo.Peer> peers = new HashMap<>();
+        ids.forEach((address, id) -> peers.put(id, new SentinelReadinessInfo.Peer(id, address, false)));
         peers.remove(ids.get(at));
         Stream.of(changed).forEach(peer -> peers.put(peer.id(), peer));
         return List.copyOf(peers.values());
     }
 
-    private void says(Endpoint at, MasterView view, int quorum, List<SentinelFacts.Peer> peers) {
-        said.put(at, new SentinelFacts(view, quorum, attached.size(), Optional.of(peers), List.of(), CALM));
+    private void says(Endpoint at, MasterView view, int quorum, List<SentinelReadinessInfo.Peer> peers) {
+        said.put(at, new SentinelReadinessInfo(view, quorum, attached.size(), Optional.of(peers), List.of(), CALM));
     }
 
     private void stops(Endpoint at, String why) {
@@ -214,7 +214,7 @@ class FailoverRisksTest {
                         failed(),
                         1,
                         peersOf(at).stream()
-                                .map(peer -> new SentinelFacts.Peer(peer.id(), peer.address(), true))
+                                .map(peer -> new SentinelReadinessInfo.Peer(peer.id(), peer.address(), true))
                                 .toList()));
 
         assertOneRisk("no Sentinel can be elected", "needs 2 votes and can get 1");
@@ -233,13 +233,13 @@ class FailoverRisksTest {
     void tiltBesideAHealthyPrimaryIsACauseOnlyIfItDoesNotEndByItself() {
         said.put(
                 sentinel(2),
-                new SentinelFacts(
+                new SentinelReadinessInfo(
                         healthy(),
                         2,
                         2,
                         Optional.empty(),
                         List.of(),
-                        new SentinelFacts.Timers(true, false, 2_000, 30_000)));
+                        new SentinelReadinessInfo.Timers(true, false, 2_000, 30_000)));
 
         assertThat(causesAfter(31)).isEmpty();
         assertThat(causesAfter(35)).containsExactly("the Sentinel at 10.8.0.2:26379 stays in TILT mode");
@@ -249,7 +249,7 @@ class FailoverRisksTest {
     void aRemovedReplicaThatTheSentinelsRememberIsNoRisk() {
         said.put(
                 sentinel(2),
-                new SentinelFacts(
+                new SentinelReadinessInfo(
                         healthy(),
                         2,
                         3,
@@ -302,7 +302,7 @@ class FailoverRisksTest {
 
     @Test
     void anAnnouncedAddressThatThePeersDoNotReachIsOneRisk() {
-        SentinelFacts.Peer inBridge = new SentinelFacts.Peer(id(3), new Endpoint("172.17.0.2", 26379), true);
+        SentinelReadinessInfo.Peer inBridge = new SentinelReadinessInfo.Peer(id(3), new Endpoint("172.17.0.2", 26379), true);
         Stream.of(sentinel(1), sentinel(2)).forEach(at -> says(at, healthy(), 2, peersOf(at, inBridge)));
 
         assertOneRisk("10.8.0.3:26379 announces 172.17.0.2:26379", "announce-ip 10.8.0.3");
@@ -314,24 +314,24 @@ class FailoverRisksTest {
                 sentinel(1),
                 healthy(),
                 2,
-                peersOf(sentinel(1), new SentinelFacts.Peer(id(3), new Endpoint("10.9.0.3", 26379), false)));
+                peersOf(sentinel(1), new SentinelReadinessInfo.Peer(id(3), new Endpoint("10.9.0.3", 26379), false)));
 
         assertThat(readiness().risks()).isEmpty();
     }
 
     @Test
     void aFirewallBetweenTwoSentinelsIsNamed() {
-        says(sentinel(2), healthy(), 2, peersOf(sentinel(2), new SentinelFacts.Peer(id(3), sentinel(3), true)));
+        says(sentinel(2), healthy(), 2, peersOf(sentinel(2), new SentinelReadinessInfo.Peer(id(3), sentinel(3), true)));
 
         assertOneRisk("10.8.0.2:26379 does not reach the Sentinel at 10.8.0.3:26379");
     }
 
     @Test
     void sentinelsThatHaveNotMetAreNamedUnlessTheLoginMayNotAsk() {
-        says(sentinel(2), healthy(), 2, List.of(new SentinelFacts.Peer(id(1), sentinel(1), false)));
+        says(sentinel(2), healthy(), 2, List.of(new SentinelReadinessInfo.Peer(id(1), sentinel(1), false)));
         assertOneRisk("10.8.0.2:26379 does not know the Sentinel at 10.8.0.3:26379");
 
-        said.put(sentinel(2), new SentinelFacts(healthy(), 2, 2, Optional.empty(), List.of(), CALM));
+        said.put(sentinel(2), new SentinelReadinessInfo(healthy(), 2, 2, Optional.empty(), List.of(), CALM));
         assertThat(readiness().risks()).isEmpty();
     }
 
@@ -351,7 +351,7 @@ class FailoverRisksTest {
 
     @Test
     void aRemovedSentinelStillRaisesTheMajority() {
-        says(sentinel(2), healthy(), 2, peersOf(sentinel(2), new SentinelFacts.Peer(id(4), sentinel(4), true)));
+        says(sentinel(2), healthy(), 2, peersOf(sentinel(2), new SentinelReadinessInfo.Peer(id(4), sentinel(4), true)));
 
         assertOneRisk("counting 10.8.0.4:26379, it needs 3 votes", "'SENTINEL RESET cache'");
     }
@@ -365,7 +365,7 @@ class FailoverRisksTest {
 
     @Test
     void aSentinelWithoutReplicasIsNamed() {
-        said.put(sentinel(2), new SentinelFacts(healthy(), 2, 0, Optional.empty(), List.of(), CALM));
+        said.put(sentinel(2), new SentinelReadinessInfo(healthy(), 2, 0, Optional.empty(), List.of(), CALM));
 
         assertOneRisk("10.8.0.2:26379 knows no replica");
     }
@@ -446,7 +446,7 @@ class FailoverRisksTest {
     })
     void aPrimaryThatRefusesWritesTakesItsServiceDown(int needed, String info, boolean down) {
         facts = facts.withMinReplicas(Optional.of(new MinReplicas(needed, 2)))
-                .withLimits(WriteLimits.parse(("#Server " + info + " ").replace(" ", "\r\n")));
+                .withLimits(WriteRefusalConditions.parse(("#Server " + info + " ").replace(" ", "\r\n")));
 
         assertThat(readiness().risks())
                 .flatMap(risk -> risk.cause(SERVICE, START).down())

@@ -131,9 +131,9 @@ class CutOffPaceTest {
         for (int question = 0; question < 100; question++) {
             long answered = asked + 2;
             Duration untilShared = Duration.ofMillis(200 - answered % 200);
-            long pause = RoleSession.closePause(2, untilShared).toMillis();
+            long pause = RolePollingSession.closePause(2, untilShared).toMillis();
             assertThat(pause).isBetween(180L, 200L);
-            assertThat(RoleSession.closePause(1, untilShared))
+            assertThat(RolePollingSession.closePause(1, untilShared))
                     .as("with one replica")
                     .hasMillis(200);
             asked = answered + pause;

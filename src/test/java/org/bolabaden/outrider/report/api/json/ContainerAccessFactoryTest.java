@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.settings.TcpBindAddresses;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** The lines with which a container reaches a tcp service, and what keeps them from working. */
 class ContainerAccessFactoryTest {
     private static final Service DB = Service.ofContainers(
-            new ServiceName("db"), Section.TCP, OptionalInt.of(5432), List.of(), ReplicaMode.UNSAID);
+            new ServiceName("db"), ServicesYamlSection.TCP, OptionalInt.of(5432), List.of(), ReplicaMode.UNSAID);
 
     private static ContainerAccess access(List<String> bound, Cause... causes) {
         return new ContainerAccessFactory(

@@ -68,7 +68,7 @@ class ChannelsTest {
                 false);
     }
 
-    private Outcome deliver(String written, Message message) throws Exception {
+    private DeliveryOutcome deliver(String written, Message message) throws Exception {
         Files.writeString(directory.resolve("token"), "123:sEcReT\n");
         Files.writeString(
                 directory.resolve("watcher.yaml"), "notify: [{" + written.replace("URL", server.url("")) + "}]\n");
@@ -81,7 +81,7 @@ class ChannelsTest {
                                 .getFirst());
     }
 
-    private Outcome deliver(String written) throws Exception {
+    private DeliveryOutcome deliver(String written) throws Exception {
         return deliver(written, message(MessageLine.Kind.BAD, Event.Level.WARN, "backend_down", 1_000));
     }
 
@@ -96,7 +96,7 @@ class ChannelsTest {
             """)
     void aMassFailureFitsIntoOneMessageOfPlainText(String written, String request, String field, String besides)
             throws Exception {
-        assertThat(deliver(written)).isInstanceOf(Outcome.Delivered.class);
+        assertThat(deliver(written)).isInstanceOf(DeliveryOutcome.Delivered.class);
 
         ReceivingServer.Posted posted = server.posted().getFirst();
         assertThat(posted.method() + " " + posted.path()).startsWith(request);
@@ -116,14 +116,14 @@ class ChannelsTest {
     void aLimitIsWaitedFor(String written, String answer) throws Exception {
         server.answers(429, Map.of(), answer);
 
-        assertThat(((Outcome.Failed) deliver(written)).retryAfter()).contains(Duration.ofSeconds(7));
+        assertThat(((DeliveryOutcome.Failed) deliver(written)).retryAfter()).contains(Duration.ofSeconds(7));
     }
 
     @Test
     void anAppriseThatHasNobodyToTellIsAFailure() throws Exception {
         server.answers(204, Map.of(), "");
 
-        assertThat(deliver("apprise: {url: \"URL/notify/typo\"}")).isInstanceOf(Outcome.Failed.class);
+        assertThat(deliver("apprise: {url: \"URL/notify/typo\"}")).isInstanceOf(DeliveryOutcome.Failed.class);
     }
 
     @Test
@@ -154,7 +154,7 @@ class ChannelsTest {
             deliver(written, message(MessageLine.Kind.OVER, Event.Level.ERROR, "backend_down", 1));
 
             assertThat(firing(port)).containsExactly("node1:80");
-            assertThat(deliver(written, Message.test("node1", Instant.now()))).isInstanceOf(Outcome.Delivered.class);
+            assertThat(deliver(written, Message.test("node1", Instant.now()))).isInstanceOf(DeliveryOutcome.Delivered.class);
         }
     }
 
@@ -176,7 +176,7 @@ class ChannelsTest {
                 own.key().toString())) {
             Files.writeString(directory.resolve("password"), "s3cret-of-mail");
             assertThat(deliver(written, message(MessageLine.Kind.BAD, Event.Level.WARN, "backend_down", 2)))
-                    .isInstanceOf(Outcome.Delivered.class);
+                    .isInstanceOf(DeliveryOutcome.Delivered.class);
             assertThat(mail.log()).contains("@all\\r\\n").doesNotContain("\\r\\r", "was sent a token");
 
             Files.writeString(directory.resolve("password"), "expired");
@@ -191,7 +191,7 @@ class ChannelsTest {
         try (var _ = new RunningServer(
                 directory, port, System.getProperty("outrider.ntfy"), "serve", "--listen-http", "127.0.0.1:" + port)) {
             assertThat(deliver("ntfy: {url: \"http://127.0.0.1:" + port + "/ops\"}"))
-                    .isInstanceOf(Outcome.Delivered.class);
+                    .isInstanceOf(DeliveryOutcome.Delivered.class);
 
             try (InputStream in = URI.create("http://127.0.0.1:" + port + "/ops/json?poll=1")
                     .toURL()

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DeliveryRetryScheduleTest {
     @ParameterizedTest
     @CsvSource({"LIMITED, 10", "REFUSED, 16", "SERVER_ERROR, 65", "NO_ANSWER, 80"})
-    void anHourOfAnOutageHasFewAttempts(Outcome.Failure failure, int most) {
-        Outcome.Failed answer = new Outcome.Failed("", Optional.empty(), failure);
+    void anHourOfAnOutageHasFewAttempts(DeliveryOutcome.Failure failure, int most) {
+        DeliveryOutcome.Failed answer = new DeliveryOutcome.Failed("", Optional.empty(), failure);
         int attempts = 0;
         for (Instant now = Instant.EPOCH;
                 now.getEpochSecond() < 3_600;
@@ -30,7 +30,7 @@ class DeliveryRetryScheduleTest {
             int failures, int asked, int pause, boolean fault) {
         DeliveryRetrySchedule retries = new DeliveryRetrySchedule(
                 failures,
-                new Outcome.Failed("", Optional.of(Duration.ofSeconds(asked)), Outcome.Failure.LIMITED),
+                new DeliveryOutcome.Failed("", Optional.of(Duration.ofSeconds(asked)), DeliveryOutcome.Failure.LIMITED),
                 Instant.EPOCH);
 
         assertThat(retries.next(true, Instant.EPOCH)).isEqualTo(Instant.ofEpochSecond(pause));

@@ -30,23 +30,23 @@ public final class HostileReceivers {
                         .keepingSecret(),
                 Target.refusing("receiver-file", IOException.class, input -> {
                             Path file = Files.write(directory.resolve("url"), input);
-                            new SecretFiles().url(new Address.InFile(file));
+                            new ReceiverSecretReader().url(new Address.InFile(file));
                             return Reading.taken();
                         })
                         .keepingSecret());
     }
 
     private static Reading answered(Path token, byte[] input) throws IOException {
-        SecretFiles secrets = new SecretFiles();
+        ReceiverSecretReader secrets = new ReceiverSecretReader();
         secrets.secret(token);
         String body = new String(input, StandardCharsets.UTF_8);
         int status = List.of(200, 302, 429, 500, 403, 429).get(input.length % 6);
         VertxHttpClient.Answer answer =
                 new VertxHttpClient.Answer(status, body.lines().findFirst(), body);
         return switch (HttpPost.judge(answer)) {
-            case Outcome.Delivered taken -> Reading.taken().telling(MessageSender.told(taken.words(), secrets));
-            case Outcome.PartlyDelivered partly -> Reading.taken().telling(partly.words());
-            case Outcome.Failed failed -> Reading.refused(List.of(MessageSender.told(failed.words(), secrets)));
+            case DeliveryOutcome.Delivered taken -> Reading.taken().telling(MessageSender.told(taken.words(), secrets));
+            case DeliveryOutcome.PartlyDelivered partly -> Reading.taken().telling(partly.words());
+            case DeliveryOutcome.Failed failed -> Reading.refused(List.of(MessageSender.told(failed.words(), secrets)));
         };
     }
 }

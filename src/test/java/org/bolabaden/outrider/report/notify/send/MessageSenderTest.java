@@ -93,7 +93,7 @@ class MessageSenderTest {
         return Files.writeString(directory.resolve(name), content + "\n");
     }
 
-    private Outcome deliver(NotificationReceiver.Target target) throws InterruptedException {
+    private DeliveryOutcome deliver(NotificationReceiver.Target target) throws InterruptedException {
         return courier.deliver(oneDown(), receiver(target));
     }
 
@@ -101,10 +101,10 @@ class MessageSenderTest {
     void aWebhookGetsSignedJsonAndItsToken() throws Exception {
         NotificationReceiver.Token token = new NotificationReceiver.Token(Optional.empty(), secret("token", "tk-9471"));
 
-        Outcome outcome = deliver(new NotificationReceiver.Webhook(
+        DeliveryOutcome outcome = deliver(new NotificationReceiver.Webhook(
                 url("/hook?x=1"), Optional.of(token), Optional.of(secret("key", "sign-me-5500"))));
 
-        assertThat(outcome).isEqualTo(new Outcome.Delivered("HTTP 200: ok"));
+        assertThat(outcome).isEqualTo(new DeliveryOutcome.Delivered("HTTP 200: ok"));
         ReceivingServer.Posted posted = server.posted().getFirst();
         assertThat(posted.method()).isEqualTo("POST");
         assertThat(posted.path()).isEqualTo("/hook?x=1");
@@ -150,7 +150,7 @@ class MessageSenderTest {
     void discordAndSlackGetTheirForms() throws Exception {
         server.answers(204, Map.of(), "");
         assertThat(deliver(new NotificationReceiver.Discord(url("/api/webhooks/1/x"))))
-                .isEqualTo(new Outcome.Delivered("HTTP 204"));
+                .isEqualTo(new DeliveryOutcome.Delivered("HTTP 204"));
         server.answers(200, Map.of(), "ok");
         Path file = secret("slack-url", server.url("/services/T0/B0/sEcReT"));
         deliver(new NotificationReceiver.Slack(new Address.InFile(file)));
@@ -173,8 +173,8 @@ class MessageSenderTest {
     void whoTakesNoMoreForNowSaysForHowLong() throws Exception {
         server.answers(429, Map.of("Retry-After", "7"), "slow down");
         assertThat(deliver(new NotificationReceiver.Slack(url("/x"))))
-                .isEqualTo(new Outcome.Failed(
-                        "HTTP 429: slow down", Optional.of(Duration.ofSeconds(7)), Outcome.Failure.LIMITED));
+                .isEqualTo(new DeliveryOutcome.Failed(
+                        "HTTP 429: slow down", Optional.of(Duration.ofSeconds(7)), DeliveryOutcome.Failure.LIMITED));
 
         server.answers(
                 429,
@@ -182,7 +182,7 @@ class MessageSenderTest {
                 "{\"message\": \"limited\", \"retry_after\": 64.57, \"global\": false}");
         assertThat(deliver(new NotificationReceiver.Discord(url("/x"))))
                 .isInstanceOfSatisfying(
-                        Outcome.Failed.class,
+                        DeliveryOutcome.Failed.class,
                         failed -> assertThat(failed.retryAfter())
                                 .as(failed.words())
                                 .contains(Duration.ofMillis(64_570)));
@@ -202,7 +202,7 @@ class MessageSenderTest {
     void whatTheReceiverSaysIsToldWithoutSecrets() throws Exception {
         server.answers(404, Map.of(), "no webhook /services/T0/sEcReT for tk-9471\r\n" + "x".repeat(9_000));
 
-        Outcome outcome = deliver(new NotificationReceiver.Webhook(
+        DeliveryOutcome outcome = deliver(new NotificationReceiver.Webhook(
                 url("/services/T0/sEcReT"),
                 Optional.of(new NotificationReceiver.Token(Optional.empty(), secret("token", "tk-9471"))),
                 Optional.empty()));
@@ -225,7 +225,7 @@ class MessageSenderTest {
         server.close();
 
         assertThat(deliver(new NotificationReceiver.Slack(url("/secret-path"))))
-                .isInstanceOf(Outcome.Failed.class)
+                .isInstanceOf(DeliveryOutcome.Failed.class)
                 .satisfies(outcome ->
                         assertThat(outcome.words()).contains("refused").doesNotContain("secret-path"));
     }
@@ -259,9 +259,9 @@ class MessageSenderTest {
         Assumptions.assumeTrue(
                 MailServer.isInstalled(), "aiosmtpd is absent: install the Debian package python3-aiosmtpd");
         try (MailServer smtp = new MailServer(directory)) {
-            Outcome outcome = courier.deliver(oneDown(), mail(smtp, MailTls.NONE, Optional.empty(), Optional.empty()));
+            DeliveryOutcome outcome = courier.deliver(oneDown(), mail(smtp, MailTls.NONE, Optional.empty(), Optional.empty()));
 
-            assertThat(outcome).isInstanceOf(Outcome.Delivered.class);
+            assertThat(outcome).isInstanceOf(DeliveryOutcome.Delivered.class);
             assertThat(smtp.mails().getFirst())
                     .contains("Subject: [outrider] node1: web node2:80: backend down")
                     .contains("From: outrider@example.org")
@@ -283,9 +283,9 @@ class MessageSenderTest {
                 new MailServer(directory, "--tlscert", certificate.toString(), "--tlskey", key().toString())) {
             assertThat(courier.deliver(
                             oneDown(), mail(smtp, MailTls.STARTTLS, Optional.of(certificate), Optional.empty())))
-                    .isInstanceOf(Outcome.Delivered.class);
+                    .isInstanceOf(DeliveryOutcome.Delivered.class);
             assertThat(courier.deliver(oneDown(), mail(smtp, MailTls.STARTTLS, Optional.empty(), Optional.empty())))
-                    .isInstanceOf(Outcome.Failed.class);
+                    .isInstanceOf(DeliveryOutcome.Failed.class);
             assertThat(smtp.mails()).hasSize(1);
         }
     }
@@ -299,7 +299,7 @@ class MessageSenderTest {
                 new MailServer(directory, "--tlscert", certificate.toString(), "--tlskey", key().toString())) {
             assertThat(courier.deliver(
                             oneDown(), mail(smtp, MailTls.STARTTLS, Optional.of(certificate), Optional.empty())))
-                    .isInstanceOf(Outcome.Failed.class);
+                    .isInstanceOf(DeliveryOutcome.Failed.class);
             assertThat(smtp.mails()).isEmpty();
         }
     }

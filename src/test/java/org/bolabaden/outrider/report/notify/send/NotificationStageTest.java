@@ -23,7 +23,7 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Pace;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Selection;
-import org.bolabaden.outrider.fleet.peers.ReceiverReport;
+import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.verdict.LatestVerdict;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -112,7 +112,7 @@ class NotificationStageTest {
         List<Event> told = new ArrayList<>();
 
         for (int start = 0; start < 2; start++) {
-            try (UncleanStop stage = new UncleanStop(state, told::add)) {
+            try (UncleanStopNotifier stage = new UncleanStopNotifier(state, told::add)) {
                 stage.start();
             }
         }
@@ -217,7 +217,7 @@ class NotificationStageTest {
                         .extracting(Cause::title)
                         .containsExactly("alerts cannot be delivered to the receiver channel"));
         assertThat(notifications.reports())
-                .flatExtracting(ReceiverReport::delivered)
+                .flatExtracting(AlertDeliveryReport::delivered)
                 .isEmpty();
 
         events.emit(up("node1:80"));

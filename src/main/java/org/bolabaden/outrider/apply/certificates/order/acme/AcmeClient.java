@@ -42,7 +42,7 @@ public record AcmeClient(
     /**
      * Places the order of one certificate, and publishes the answers to its challenges.
      *
-     * @param replaces the {@link RenewalId} of the certificate that this one renews, if this account ordered it
+     * @param replaces the {@link RenewalInfoCertificateId} of the certificate that this one renews, if this account ordered it
      */
     public AcmeOrder order(CertificateDomains names, ChallengeSolver answers, Optional<String> replaces)
             throws OrderException, InterruptedException {
@@ -60,7 +60,7 @@ public record AcmeClient(
         }
     }
 
-    /** Asks when to renew the certificate with that {@link RenewalId} (RFC 9773). */
+    /** Asks when to renew the certificate with that {@link RenewalInfoCertificateId} (RFC 9773). */
     Suggestion suggestion(String renewalId) throws OrderException {
         AcmeSession open = new AcmeSession(directory, caFile, LONGEST_QUESTION);
         try {

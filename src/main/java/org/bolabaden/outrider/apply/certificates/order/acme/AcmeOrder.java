@@ -139,7 +139,7 @@ public final class AcmeOrder {
 
     private CertificateWithKey certificate(NodeName node)
             throws AcmeException, GeneralSecurityException, OrderException, InterruptedException {
-        KeyPair key = OrderKeys.fresh();
+        KeyPair key = AcmeKeyPairs.fresh();
         byte[] request = SigningRequest.of(names.names(), key);
         order.execute(request);
         await(order, Status.VALID, order::getError, Kind.LOST);
@@ -164,11 +164,11 @@ public final class AcmeOrder {
         while (resource.getStatus() != wanted) {
             if (resource.getStatus() == Status.INVALID) {
                 throw problem.get()
-                        .map(found -> AcmeFailures.refused(found, Kind.REFUSED, Duration.ZERO))
+                        .map(found -> AcmeErrorTranslator.refused(found, Kind.REFUSED, Duration.ZERO))
                         .orElseGet(() -> refusal("the CA refused and gave no reason"));
             } else if (end.hasPassed()) {
                 String reason = "the CA was still processing the request after " + LONGEST_STEP.toSeconds() + " s";
-                throw new OrderException(reached, reason, AcmeFailures.TRIED_AGAIN, Duration.ZERO);
+                throw new OrderException(reached, reason, AcmeErrorTranslator.TRIED_AGAIN, Duration.ZERO);
             }
             Thread.sleep(pause);
             resource.fetch();

@@ -56,7 +56,7 @@ final class AcmeSession {
      */
     AcmeSession(URI directory, Optional<Path> caFile, Duration longest) throws OrderException {
         this.directory = directory;
-        HttpClient client = new AcmeHttp(trusting(caFile), REQUEST, Deadline.after(longest));
+        HttpClient client = new AcmeHttpClientAdapter(trusting(caFile), REQUEST, Deadline.after(longest));
         session = new Session(directory, new GenericAcmeProvider() {
             @Override
             public HttpClient createHttpClient(NetworkSettings ignored) {
@@ -87,7 +87,7 @@ final class AcmeSession {
 
     /** Explains what a request of this session has thrown, at a step whose failures are of that kind. */
     OrderException failure(Exception thrown, OrderException.Kind reached) {
-        return AcmeFailures.of(thrown, directory, reached, retryAfter().orElse(Duration.ZERO));
+        return AcmeErrorTranslator.of(thrown, directory, reached, retryAfter().orElse(Duration.ZERO));
     }
 
     /** The authority's time at its last answer. */

@@ -11,13 +11,13 @@ import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Tests HTTP-01 for one name, on a thread of its own, by fetching a token from each of its addresses. Nothing has to be published for that:
- * every node's {@code ChallengeListener} answers once that node has heard of the order. So the test also shows when the proxies are ready
+ * every node's {@code Http01ChallengeServer} answers once that node has heard of the order. So the test also shows when the proxies are ready
  * for the authority.
  */
 public final class Http01SelfTest {
     private static final Backoff PAUSES = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(2));
 
-    private final TokenFetcher fetcher;
+    private final Http01TokenFetcher fetcher;
     private final String name;
     private final String thumbprint;
     private final boolean retry;
@@ -31,7 +31,7 @@ public final class Http01SelfTest {
      *
      * @param retry whether the authority has refused the name before, so that its dead addresses need not be waited for
      */
-    public Http01SelfTest(TokenFetcher fetcher, String name, String thumbprint, boolean retry) {
+    public Http01SelfTest(Http01TokenFetcher fetcher, String name, String thumbprint, boolean retry) {
         this.fetcher = fetcher;
         this.name = name;
         this.thumbprint = thumbprint;
@@ -60,7 +60,7 @@ public final class Http01SelfTest {
             Thread.sleep(PAUSES.after(tries));
             result = fetch(
                     addresses,
-                    result.misses().stream().map(TokenFetcher.Miss::address).toList());
+                    result.misses().stream().map(Http01TokenFetcher.Miss::address).toList());
         }
         return result;
     }
@@ -72,7 +72,7 @@ public final class Http01SelfTest {
     }
 
     private static boolean lacksOnlyDeadOnes(Http01SelfTestResult result) {
-        return result.passedSomewhere() && result.misses().stream().noneMatch(TokenFetcher.Miss::answered);
+        return result.passedSomewhere() && result.misses().stream().noneMatch(Http01TokenFetcher.Miss::answered);
     }
 
     /** Returns true in the first seconds of a name's first test. */

@@ -2,10 +2,10 @@ package org.bolabaden.outrider.apply.certificates.order.acme;
 
 import java.time.Duration;
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.traefik.ChallengePath;
+import org.bolabaden.outrider.fleet.traefik.AcmeChallengeReachability;
 
 /**
- * Answers HTTP-01, for which nothing has to be published: every node's {@code ChallengeListener} answers once it has heard of the order.
+ * Answers HTTP-01, for which nothing has to be published: every node's {@code Http01ChallengeServer} answers once it has heard of the order.
  *
  * @param obstacle what in this node's Traefik is known to stop challenges, with its remedy
  * @param takeover how long the nodes need to take the connections of port 80; empty if the challenge gets through without that
@@ -17,10 +17,10 @@ public record Http01Solver(Http01SelfTestResult test, Optional<String> obstacle,
      *
      * @param refused whether the authority has refused the last order of the name
      */
-    public static boolean needsPort(ChallengePath.Barrier barrier, Http01SelfTestResult test, boolean refused) {
+    public static boolean needsPort(AcmeChallengeReachability.Barrier barrier, Http01SelfTestResult test, boolean refused) {
         return switch (barrier) {
             case NONE -> false;
-            case POSSIBLE -> refused || test.misses().stream().anyMatch(TokenFetcher.Miss::answered);
+            case POSSIBLE -> refused || test.misses().stream().anyMatch(Http01TokenFetcher.Miss::answered);
             case CERTAIN -> true;
         };
     }
@@ -43,7 +43,7 @@ public record Http01Solver(Http01SelfTestResult test, Optional<String> obstacle,
 
     @Override
     public OrderException explain(OrderException refusal) {
-        if (!AcmeFailures.isUnanswered(refusal)) {
+        if (!AcmeErrorTranslator.isUnanswered(refusal)) {
             return refusal;
         }
         // The authority tries one address of several. It may also have met a moment of trouble, or an old record in its

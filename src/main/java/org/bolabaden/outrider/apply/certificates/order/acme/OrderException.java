@@ -51,7 +51,7 @@ public final class OrderException extends Exception {
     }
 
     public static OrderException lost(String reason) {
-        return new OrderException(Kind.LOST, reason, AcmeFailures.TRIED_AGAIN, Duration.ZERO);
+        return new OrderException(Kind.LOST, reason, AcmeErrorTranslator.TRIED_AGAIN, Duration.ZERO);
     }
 
     public static OrderException interrupted() {

@@ -25,7 +25,7 @@ public final class RenewalInfoPoller {
     private static final Duration AFTER_FAILURE = Duration.ofMinutes(30);
 
     private final AcmeClient authority;
-    private final AuthorityClock clock;
+    private final AcmeServerClock clock;
     private final Map<String, RenewalWindow> windows = new ConcurrentHashMap<>();
     // For each certificate, the time at which the authority is next asked for its renewal window.
     private final Map<String, Deadline> nextWindowRequest = new HashMap<>();
@@ -33,7 +33,7 @@ public final class RenewalInfoPoller {
     private long askedAt = System.nanoTime();
     private Instant askedWhen = Instant.EPOCH;
 
-    public RenewalInfoPoller(AcmeClient authority, AuthorityClock clock) {
+    public RenewalInfoPoller(AcmeClient authority, AcmeServerClock clock) {
         this.authority = authority;
         this.clock = clock;
     }
@@ -53,7 +53,7 @@ public final class RenewalInfoPoller {
      */
     public boolean isTimeOld() {
         return nextTime.hasPassed()
-                || AuthorityClock.differ(askedWhen.plusNanos(System.nanoTime() - askedAt), clock.instant());
+                || AcmeServerClock.differ(askedWhen.plusNanos(System.nanoTime() - askedAt), clock.instant());
     }
 
     public void askTime() throws OrderException {
@@ -91,7 +91,7 @@ public final class RenewalInfoPoller {
      * last window or the certificate's dates decide.
      */
     private Duration ask(CertificateWithKey certificate) {
-        Optional<String> id = RenewalId.of(certificate.chain().getFirst());
+        Optional<String> id = RenewalInfoCertificateId.of(certificate.chain().getFirst());
         if (id.isEmpty() || certificate.facts().isExpired(now())) {
             return LONGEST_PAUSE;
         }

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
  *
  * <p>In the zone of {@code dns:}, the domain and its wildcard are one certificate, and each deeper level, such as
  * {@code *.NODE}, is a separate wildcard. Every other name has a certificate of its own, so that one name that fails
- * holds up no other. A name under a wildcard is listed too: {@code OrderInput.needed} takes it only if the wildcard fails.
+ * holds up no other. A name under a wildcard is listed too: {@code OrderPlannerInput.needed} takes it only if the wildcard fails.
  */
 public final class RequiredCertificates {
     // No public authority signs names under these domains (RFC 6761, RFC 6762, RFC 8375, and those that home routers

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
-import org.bolabaden.outrider.config.registry.settings.PeerStore;
+import org.bolabaden.outrider.config.registry.settings.SharedStoreSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 
@@ -48,8 +48,8 @@ public final class ConfigurationWarnings {
                         dns.withdrawal(), PeerList.of(settings, registry).size() + 1));
         settings.peers().store().ifPresent(store -> advice.check(store, registry));
         advice.check(settings, registry.services().values());
-        CertificateAdvice.tell(settings, registry, advice::warn);
-        SiteAdvice.tell(settings, registry.services().values(), advice::warn);
+        CertificateSettingsWarnings.tell(settings, registry, advice::warn);
+        UnsupportedProxySettingWarnings.tell(settings, registry.services().values(), advice::warn);
         if (settings.discovery().isEmpty()) {
             settings.statusPage().stream()
                     .flatMap(page -> page.services().stream())
@@ -118,8 +118,8 @@ public final class ConfigurationWarnings {
                                 + registry.services().keySet()));
     }
 
-    private void check(PeerStore store, Registry registry) {
-        if (!(store instanceof PeerStore.Redis redis) || redis.address().isPresent()) {
+    private void check(SharedStoreSettings store, Registry registry) {
+        if (!(store instanceof SharedStoreSettings.Redis redis) || redis.address().isPresent()) {
             return;
         }
         List<ServiceName> primaries = registry.services().values().stream()

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.config.registry.load.advice;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 
 /**
@@ -16,7 +16,7 @@ public final class PortConflictWarning {
         return service.ownBinds().stream()
                 .findFirst()
                 .map(
-                        backend -> service.section() == Section.TCP
+                        backend -> service.section() == ServicesYamlSection.TCP
                                 ? "port " + service.port().orElseThrow() + " is used by the local server "
                                         + backend.endpoint()
                                         + ", so this node has no failover: its clients can reach only that server"

@@ -4,7 +4,7 @@ import java.util.List;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 
 /** One kind of check: the keys that are specific to it, and how a check is built from them. */
 public interface CheckKind {
@@ -25,8 +25,8 @@ public interface CheckKind {
     }
 
     /** Reports values that are valid individually but not together. Inherited values have already been merged in. */
-    default void verify(Values own, ErrorCollector mistakes) {}
+    default void verify(DecodedValues own, ErrorCollector mistakes) {}
 
     /** Builds the check, and fills in the remaining defaults. */
-    Check build(Check.Common common, Values own);
+    Check build(Check.Common common, DecodedValues own);
 }

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.config.registry.load.checks;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 
 /** The list of all kinds of check. A new kind needs one more line here. */
@@ -14,7 +14,7 @@ public final class CheckKinds {
     public static final List<CheckKind> ALL = List.of(
             HTTP,
             TCP,
-            new TlsCheckSchema(),
+            new TlsHandshakeCheckSchema(),
             new RedisCheckSchema(),
             new ExecCheckSchema(),
             new GrpcCheckSchema(),
@@ -29,7 +29,7 @@ public final class CheckKinds {
     private CheckKinds() {}
 
     /** Returns the default kind of check for a section. */
-    public static CheckKind of(Section section) {
+    public static CheckKind of(ServicesYamlSection section) {
         return switch (section) {
             case HTTP -> HTTP;
             case TCP -> TCP;

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.load.common.RightsRestrictedSchema;
+import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
-import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 
@@ -34,7 +34,7 @@ public final class CheckSchema {
             "The timeout for the whole check, including the DNS lookup. Default: health_checks.timeout.");
     static final Key<String> ADDRESS = Key.optional(
             "address",
-            RightsRestrictedSchema.host(ScalarSchemas.HOST),
+            PermissionCheckedSchema.host(ScalarSchemas.HOST),
             "The host to check, if not the one that gets the traffic.");
     static final Key<Integer> PORT =
             Key.optional("port", ScalarSchemas.PORT, "The port to check, if not the one that gets the traffic.");
@@ -42,7 +42,7 @@ public final class CheckSchema {
     static final List<Key<?>> COMMON = List.of(ADDRESS, PORT, INTERVAL, TIMEOUT);
 
     private static final Schema<List<RawCheck>> PARTS = new ListSchema<>(
-            MappingSchema.of(
+            FixedKeyMappingSchema.of(
                             "a mapping such as {type: tcp, port: 9000}",
                             keys(ADDRESS, PORT, TIMEOUT),
                             fields -> one(fields, Optional.empty()))
@@ -60,7 +60,7 @@ public final class CheckSchema {
     private static final Key<List<RawCheck>> ANY =
             Key.optional("any", PARTS, "Like all, but only one of the checks has to pass.");
 
-    public static final Schema<RawCheck> FORM = MappingSchema.of(
+    public static final Schema<RawCheck> FORM = FixedKeyMappingSchema.of(
             "a mapping such as {type: http, path: /_healthz}",
             keys(ALL, ANY, ADDRESS, PORT, INTERVAL, TIMEOUT),
             fields -> one(fields, parts(fields)));
@@ -73,20 +73,20 @@ public final class CheckSchema {
                 .toList();
     }
 
-    private static RawCheck one(Fields fields, Optional<RawCheck.Parts> parts) {
+    private static RawCheck one(DecodedMapping fields, Optional<RawCheck.Parts> parts) {
         RawCheck check = new RawCheck(fields.get(TYPE), fields, parts);
         check.kind().ifPresent(kind -> check.refuseUnfit(kind, fields.where().mistakes()));
         return check;
     }
 
-    private static Optional<RawCheck.Parts> parts(Fields fields) {
+    private static Optional<RawCheck.Parts> parts(DecodedMapping fields) {
         if (fields.has(ALL) && fields.has(ANY)) {
             fields.error("has both 'all' and 'any', expected one of them");
         }
         return parts(fields, ALL, Check.Several.Mode.ALL).or(() -> parts(fields, ANY, Check.Several.Mode.ANY));
     }
 
-    private static Optional<RawCheck.Parts> parts(Fields fields, Key<List<RawCheck>> key, Check.Several.Mode mode) {
+    private static Optional<RawCheck.Parts> parts(DecodedMapping fields, Key<List<RawCheck>> key, Check.Several.Mode mode) {
         List<RawCheck> written = fields.list(key);
         if (written.size() > Check.Several.MAX) {
             fields.error(key, "too many checks, expected at most " + Check.Several.MAX);

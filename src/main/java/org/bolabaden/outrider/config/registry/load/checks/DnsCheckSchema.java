@@ -6,7 +6,7 @@ import org.bolabaden.outrider.config.registry.checks.Check.Dns.RecordType;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 import org.bolabaden.outrider.support.names.HostName;
 
 /** Describes the keys of a DNS check. */
@@ -51,7 +51,7 @@ final class DnsCheckSchema implements CheckKind {
     }
 
     @Override
-    public void verify(Values own, ErrorCollector mistakes) {
+    public void verify(DecodedValues own, ErrorCollector mistakes) {
         RecordType record = own.value(RECORD);
         own.located(ANSWER)
                 .filter(answer -> !fits(answer.value(), record))
@@ -76,7 +76,7 @@ final class DnsCheckSchema implements CheckKind {
     }
 
     @Override
-    public Check build(Check.Common common, Values own) {
+    public Check build(Check.Common common, DecodedValues own) {
         return new Check.Dns(
                 common, own.get(QUERY).orElse(MISSING), own.value(RECORD), own.get(ANSWER), own.value(TRANSPORT));
     }

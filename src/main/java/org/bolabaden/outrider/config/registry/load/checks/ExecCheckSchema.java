@@ -2,17 +2,17 @@ package org.bolabaden.outrider.config.registry.load.checks;
 
 import java.util.List;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.load.common.RightsRestrictedSchema;
-import org.bolabaden.outrider.config.registry.yaml.CommandSchema;
+import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedSchema;
+import org.bolabaden.outrider.config.registry.yaml.ExecCommandSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 
 /** Describes the keys of a check that runs a command. */
 final class ExecCheckSchema implements CheckKind {
     private static final Key<List<String>> COMMAND = Key.optional(
             "command",
-            RightsRestrictedSchema.command(
-                    CommandSchema.such("[\"/usr/lib/nagios/plugins/check_ntp\", \"-H\", \"node1\"]")),
+            PermissionCheckedSchema.command(
+                    ExecCommandSchema.such("[\"/usr/lib/nagios/plugins/check_ntp\", \"-H\", \"node1\"]")),
             "The program and its arguments, run without a shell. Exit status 0 passes.");
     // A placeholder for a missing command. The mistake was reported, so this registry never takes effect.
     private static final List<String> MISSING = List.of("false");
@@ -33,7 +33,7 @@ final class ExecCheckSchema implements CheckKind {
     }
 
     @Override
-    public Check build(Check.Common common, Values own) {
+    public Check build(Check.Common common, DecodedValues own) {
         return new Check.Exec(
                 common, own.get(COMMAND).filter(words -> !words.isEmpty()).orElse(MISSING));
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 
 /** Describes the keys of a gRPC check. */
 final class GrpcCheckSchema implements CheckKind {
@@ -24,11 +24,11 @@ final class GrpcCheckSchema implements CheckKind {
 
     @Override
     public List<Key<?>> keys() {
-        return List.of(SERVICE, HttpCheckSchema.HOST, CheckTlsSchema.TLS);
+        return List.of(SERVICE, HttpCheckSchema.HOST, TlsOptionsSchema.TLS);
     }
 
     @Override
-    public Check build(Check.Common common, Values own) {
-        return new Check.Grpc(common, own.value(SERVICE), own.get(HttpCheckSchema.HOST), own.get(CheckTlsSchema.TLS));
+    public Check build(Check.Common common, DecodedValues own) {
+        return new Check.Grpc(common, own.value(SERVICE), own.get(HttpCheckSchema.HOST), own.get(TlsOptionsSchema.TLS));
     }
 }

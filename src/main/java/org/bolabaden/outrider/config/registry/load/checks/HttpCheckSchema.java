@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
-import org.bolabaden.outrider.config.registry.checks.StatusRanges;
+import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 
 /** Describes the keys of an HTTP check. */
 final class HttpCheckSchema implements CheckKind {
@@ -49,20 +49,20 @@ final class HttpCheckSchema implements CheckKind {
 
     @Override
     public List<Key<?>> keys() {
-        return List.of(PATH, METHOD, HOST, HEADERS, FOLLOW, ExpectSchema.KEY, VERSION, CheckTlsSchema.TLS);
+        return List.of(PATH, METHOD, HOST, HEADERS, FOLLOW, ExpectedResponseSchema.KEY, VERSION, TlsOptionsSchema.TLS);
     }
 
     @Override
     public boolean takes(Key<?> key, Object value) {
         return CheckKind.super.takes(key, value)
-                && !(value instanceof ExpectSchema.Expected expected
+                && !(value instanceof ExpectedResponseSchema.Expected expected
                         && expected.http().isEmpty());
     }
 
     @Override
-    public Check build(Check.Common common, Values own) {
+    public Check build(Check.Common common, DecodedValues own) {
         boolean isWritten =
-                Stream.of(PATH, METHOD, HEADERS, FOLLOW, ExpectSchema.KEY).anyMatch(own::has);
+                Stream.of(PATH, METHOD, HEADERS, FOLLOW, ExpectedResponseSchema.KEY).anyMatch(own::has);
         return new Check.Http(
                 common,
                 new Check.Http.Request(
@@ -71,8 +71,8 @@ final class HttpCheckSchema implements CheckKind {
                         own.get(HOST),
                         own.get(HEADERS).orElse(Map.of()),
                         own.value(FOLLOW)),
-                ExpectSchema.overHttp(own, isWritten ? StatusRanges.DEFAULT : StatusRanges.ANY_ANSWER),
-                own.get(CheckTlsSchema.TLS),
+                ExpectedResponseSchema.overHttp(own, isWritten ? HttpStatusRanges.DEFAULT : HttpStatusRanges.ANY_ANSWER),
+                own.get(TlsOptionsSchema.TLS),
                 own.value(VERSION));
     }
 }

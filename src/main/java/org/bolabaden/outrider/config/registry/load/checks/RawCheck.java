@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 
 /**
  * A {@code check:} as it is written at one level. Missing keys are inherited, one by one, from the next level: service,
@@ -17,8 +17,8 @@ import org.bolabaden.outrider.config.registry.yaml.Values;
  * @param written the keys that are written at this level
  * @param parts the checks that it combines; empty for a single check
  */
-public record RawCheck(Optional<CheckKind> kind, Values written, Optional<Parts> parts) {
-    public static final RawCheck NOTHING = new RawCheck(Optional.empty(), Values.NONE, Optional.empty());
+public record RawCheck(Optional<CheckKind> kind, DecodedValues written, Optional<Parts> parts) {
+    public static final RawCheck NOTHING = new RawCheck(Optional.empty(), DecodedValues.NONE, Optional.empty());
 
     /**
      * The checks that are combined under {@code all:} or {@code any:}.

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
-import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 import org.bolabaden.outrider.support.secret.LoginCredentials;
 
 /** Describes the keys of a Redis check. */
@@ -36,11 +36,11 @@ public final class RedisCheckSchema implements CheckKind {
 
     @Override
     public List<Key<?>> keys() {
-        return List.of(ROLE, MAX_LAG, USER, PASSWORD_FILE, CheckTlsSchema.TLS);
+        return List.of(ROLE, MAX_LAG, USER, PASSWORD_FILE, TlsOptionsSchema.TLS);
     }
 
     @Override
-    public void verify(Values own, ErrorCollector mistakes) {
+    public void verify(DecodedValues own, ErrorCollector mistakes) {
         if (own.get(PASSWORD_FILE).isEmpty()) {
             own.located(USER)
                     .ifPresent(
@@ -49,12 +49,12 @@ public final class RedisCheckSchema implements CheckKind {
     }
 
     @Override
-    public Check build(Check.Common common, Values own) {
+    public Check build(Check.Common common, DecodedValues own) {
         return new Check.Redis(
                 common,
                 own.get(ROLE),
                 own.get(MAX_LAG),
                 own.get(PASSWORD_FILE).map(file -> new LoginCredentials(own.get(USER), file)),
-                own.get(CheckTlsSchema.TLS));
+                own.get(TlsOptionsSchema.TLS));
     }
 }

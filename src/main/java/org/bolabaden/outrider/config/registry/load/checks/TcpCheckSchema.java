@@ -5,7 +5,7 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
-import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 
 /** Describes the keys of a TCP check. */
 final class TcpCheckSchema implements CheckKind {
@@ -13,7 +13,7 @@ final class TcpCheckSchema implements CheckKind {
             "send",
             ScalarSchema.text(
                             "a text to send",
-                            ExpectSchema.BYTES,
+                            ExpectedResponseSchema.BYTES,
                             EscapedBytes::parse,
                             schema -> schema.put("minLength", 1).put("maxLength", 4 * EscapedBytes.MAX))
                     // Error messages never quote the text to send, because users put passwords into it.
@@ -27,22 +27,22 @@ final class TcpCheckSchema implements CheckKind {
 
     @Override
     public List<Key<?>> keys() {
-        return List.of(SEND, ExpectSchema.KEY, CheckTlsSchema.TLS);
+        return List.of(SEND, ExpectedResponseSchema.KEY, TlsOptionsSchema.TLS);
     }
 
     @Override
     public boolean takes(Key<?> key, Object value) {
         return CheckKind.super.takes(key, value)
-                && !(value instanceof ExpectSchema.Expected expected
+                && !(value instanceof ExpectedResponseSchema.Expected expected
                         && expected.tcp().isEmpty());
     }
 
     @Override
-    public Check build(Check.Common common, Values own) {
+    public Check build(Check.Common common, DecodedValues own) {
         return new Check.Tcp(
                 common,
                 own.get(SEND),
-                own.get(ExpectSchema.KEY).flatMap(ExpectSchema.Expected::tcp),
-                own.get(CheckTlsSchema.TLS));
+                own.get(ExpectedResponseSchema.KEY).flatMap(ExpectedResponseSchema.Expected::tcp),
+                own.get(TlsOptionsSchema.TLS));
     }
 }

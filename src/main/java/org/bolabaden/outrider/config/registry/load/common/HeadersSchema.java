@@ -5,11 +5,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.checks.HeaderValue;
+import org.bolabaden.outrider.config.registry.checks.ExpectedHeaderValue;
 import org.bolabaden.outrider.config.registry.checks.Regex;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
-import org.bolabaden.outrider.config.registry.yaml.TableSchema;
+import org.bolabaden.outrider.config.registry.yaml.DictionarySchema;
 import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
 
 /** Describes mappings in a check's request and expectation whose keys the user chooses. */
@@ -26,11 +26,11 @@ public final class HeadersSchema {
             // Variables are not expanded, so the value would be sent literally, as a credential that does not exist.
             .onlyIf(value -> !value.contains("${"))
             .neverShown();
-    private static final ScalarSchema<HeaderValue> EXPECTED = ScalarSchemas.text(
+    private static final ScalarSchema<ExpectedHeaderValue> EXPECTED = ScalarSchemas.text(
                     "a header value to match",
                     "a text of 1 to 1024 characters, or a tilde and an RE2 expression",
                     Regex.MAX)
-            .map(HeaderValue::parse)
+            .map(ExpectedHeaderValue::parse)
             .neverShown();
     private static final ScalarSchema<String> VALUE = new ScalarSchema<>(
             "a value of a JSON document",
@@ -41,12 +41,12 @@ public final class HeadersSchema {
             ScalarSchema.Repeated.NONE);
 
     public static final Schema<Map<String, String>> SENT_ONES =
-            byName(new TableSchema<>(SENT_NAME, SENT, "a mapping of header names to values"));
-    public static final Schema<Map<String, HeaderValue>> EXPECTED_ONES = byName(new TableSchema<>(
+            byName(new DictionarySchema<>(SENT_NAME, SENT, "a mapping of header names to values"));
+    public static final Schema<Map<String, ExpectedHeaderValue>> EXPECTED_ONES = byName(new DictionarySchema<>(
             ScalarSchemas.matching("the name of a header", "1 to 64 letters, digits and hyphens", NAME),
             EXPECTED,
             "a mapping of header names to values"));
-    public static final Schema<Map<String, String>> JSON = byName(new TableSchema<>(
+    public static final Schema<Map<String, String>> JSON = byName(new DictionarySchema<>(
             ScalarSchemas.matching(
                     "a JSON pointer", "a pointer such as /status or /checks/0/ok", "(?:/[^/]{0,128}){1,16}"),
             VALUE,
@@ -55,7 +55,7 @@ public final class HeadersSchema {
     private HeadersSchema() {}
 
     /** Turns a table's rows into a map by name. If a name is repeated, the last row wins. */
-    public static <V> Schema<Map<String, V>> byName(TableSchema<String, V> table) {
+    public static <V> Schema<Map<String, V>> byName(DictionarySchema<String, V> table) {
         return table.then((rows, where) -> {
             Map<String, V> all = new LinkedHashMap<>();
             rows.value().forEach(row -> all.put(row.name().value(), row.value()));

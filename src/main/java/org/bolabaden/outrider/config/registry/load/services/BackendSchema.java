@@ -9,10 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.config.registry.yaml.EitherSchema;
-import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
@@ -40,7 +40,7 @@ public final class BackendSchema {
             Weight.DEFAULT.value(),
             "Its share of the traffic. 0: no new sessions.");
 
-    private static final MappingSchema<RawBackend> IN_FULL = MappingSchema.checked(
+    private static final FixedKeyMappingSchema<RawBackend> IN_FULL = FixedKeyMappingSchema.checked(
                     "a mapping such as {host: node1.example.org, port: 8080}",
                     List.of(HOST, PORT, URL, WEIGHT),
                     BackendSchema::build)
@@ -52,7 +52,7 @@ public final class BackendSchema {
             schema -> schema.put(
                     "pattern", "^(\\[[0-9A-Fa-f:.]+\\]|[A-Za-z0-9_.-]+):[0-9]{1,5}$|^[Hh][Tt][Tt][Pp][Ss]?://.+$"));
 
-    static final Schema<RawBackend> FORM = new EitherSchema<>(IN_A_WORD, IN_FULL.preparedBy(BackendSchema::split));
+    static final Schema<RawBackend> FORM = new ScalarOrMappingSchema<>(IN_A_WORD, IN_FULL.preparedBy(BackendSchema::split));
 
     private BackendSchema() {}
 
@@ -112,7 +112,7 @@ public final class BackendSchema {
                         "^[Hh][Tt][Tt][Pp][Ss]?://(\\[[0-9A-Fa-f:.]+\\]|[A-Za-z0-9_.\\u0080-\\uffff-]+)(:[0-9]{1,5})?/?$"));
     }
 
-    private static Optional<RawBackend> build(Fields fields) {
+    private static Optional<RawBackend> build(DecodedMapping fields) {
         Weight weight = new Weight(fields.value(WEIGHT));
         Optional<URI> url = fields.get(URL);
         Optional<Endpoint> direct =

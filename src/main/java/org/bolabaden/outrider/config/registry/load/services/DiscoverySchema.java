@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -45,7 +45,7 @@ public final class DiscoverySchema {
                     + " A Traefik in a bridge network needs an address of the host here. Default: 127.0.0.1:9444.");
 
     /** The schema of {@code discovery:} in watcher.yaml. */
-    public static final Schema<DiscoverySettings> OF_NODE = MappingSchema.of(
+    public static final Schema<DiscoverySettings> OF_NODE = FixedKeyMappingSchema.of(
             "a mapping such as {traefik: \"http://127.0.0.1:8080\"}, or {}",
             List.of(TRAEFIK, EDGE, CA_FILE, DOCKER, HOP_BIND),
             fields -> new DiscoverySettings(
@@ -83,7 +83,7 @@ public final class DiscoverySchema {
     }
 
     /** The schema of {@code discovery:} in services.yaml. */
-    static final Schema<Written> OF_REGISTRY = MappingSchema.of(
+    static final Schema<Written> OF_REGISTRY = FixedKeyMappingSchema.of(
             "a mapping such as {names: [\"!dozzle.example.org\"]}",
             List.of(NAMES, HARMLESS),
             fields -> new Written(fields.list(NAMES), fields.list(HARMLESS)));

@@ -20,10 +20,10 @@ import org.bolabaden.outrider.config.registry.values.MaintenanceWindow.Once;
 import org.bolabaden.outrider.config.registry.values.MaintenanceWindow.Recurring;
 import org.bolabaden.outrider.config.registry.values.MaintenanceWindow.Span;
 import org.bolabaden.outrider.config.registry.values.MaintenanceWindow.Timing;
-import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 
@@ -75,7 +75,7 @@ final class MaintenanceSchema {
             ScalarSchemas.text("a reason", "a text of 1 to 200 characters", 200).onlyIf(text -> !text.isBlank()),
             "What it is for. Shown in events.");
 
-    private static final Schema<MaintenanceWindow> WINDOW = MappingSchema.checked(
+    private static final Schema<MaintenanceWindow> WINDOW = FixedKeyMappingSchema.checked(
                     "a mapping such as {at: \"03:00\", for: 1h, timezone: Europe/Berlin}",
                     List.of(FROM, UNTIL, DAYS, AT, FOR, TIMEZONE, MODE, REASON),
                     MaintenanceSchema::build)
@@ -89,14 +89,14 @@ final class MaintenanceSchema {
 
     private MaintenanceSchema() {}
 
-    private static Optional<MaintenanceWindow> build(Fields fields) {
+    private static Optional<MaintenanceWindow> build(DecodedMapping fields) {
         Optional<Timing> once =
                 fields.get(FROM).flatMap(from -> fields.get(UNTIL).flatMap(until -> once(fields, from, until)));
         return once.or(() -> fields.get(AT).flatMap(at -> fields.get(FOR).map(length -> recurring(fields, at, length))))
                 .map(timing -> new MaintenanceWindow(timing, fields.value(MODE), fields.get(REASON)));
     }
 
-    private static Optional<Timing> once(Fields fields, Instant from, Instant until) {
+    private static Optional<Timing> once(DecodedMapping fields, Instant from, Instant until) {
         for (Key<?> key : List.of(DAYS, TIMEZONE)) {
             fields.mapping()
                     .find(key.name())
@@ -117,7 +117,7 @@ final class MaintenanceSchema {
         return Optional.empty();
     }
 
-    private static Timing recurring(Fields fields, LocalTime at, Duration length) {
+    private static Timing recurring(DecodedMapping fields, LocalTime at, Duration length) {
         List<DayOfWeek> named = fields.list(DAYS);
         return new Recurring(
                 named.isEmpty() ? EnumSet.allOf(DayOfWeek.class) : EnumSet.copyOf(named),

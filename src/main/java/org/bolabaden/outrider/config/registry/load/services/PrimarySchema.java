@@ -6,11 +6,11 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.load.checks.RedisCheckSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
-import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
-import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * read pool.
  */
 final class PrimarySchema {
-    static final Key<Values> SENTINEL = Key.optional(
+    static final Key<DecodedValues> SENTINEL = Key.optional(
             "sentinel",
             SentinelSchema.FORM,
             "The Redis Sentinels that decide which backend is the primary. It alone gets sessions.");
@@ -39,9 +39,9 @@ final class PrimarySchema {
             RedisCheckSchema.LAG,
             "The maximum time since a replica last heard from its primary. Default: no limit while its link is up."
                     + " Less than 10 s needs a shorter repl-ping-replica-period.");
-    static final Key<Values> READ_POOL = Key.optional(
+    static final Key<DecodedValues> READ_POOL = Key.optional(
             "read_pool",
-            MappingSchema.of("a mapping with port", List.of(PORT, MAX_LAG), fields -> fields),
+            FixedKeyMappingSchema.of("a mapping with port", List.of(PORT, MAX_LAG), fields -> fields),
             "A second service, NAME-ro, with the replicas. While none is up, the primary answers.");
 
     private PrimarySchema() {}
@@ -68,7 +68,7 @@ final class PrimarySchema {
     }
 
     /** Reports keys about the primary that do not go together. */
-    static void verify(Fields fields) {
+    static void verify(DecodedMapping fields) {
         if (fields.has(SENTINEL) && fields.has(PRIMARY)) {
             fields.error("has both 'sentinel' and 'primary', expected one of them");
         }

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.NodeLookup;
-import org.bolabaden.outrider.config.registry.PrimarySource;
+import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.services.PrimarySchema.Choice;
@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
@@ -27,22 +27,22 @@ import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
  */
 record PrimarySettingsResolver(NodeLookup nodes, ErrorCollector mistakes) {
     /** Returns how the service's primary is determined, or empty if it has no primary. */
-    Optional<PrimarySource> source(Values written, Check check, List<Backend> backends) {
-        Optional<PrimarySource> sentinels = written.get(PrimarySchema.SENTINEL)
-                .map(sentinel -> new PrimarySource.Sentinels(SentinelSchema.resolve(sentinel, nodes, mistakes)));
+    Optional<PrimaryDetectionMethod> source(DecodedValues written, Check check, List<Backend> backends) {
+        Optional<PrimaryDetectionMethod> sentinels = written.get(PrimarySchema.SENTINEL)
+                .map(sentinel -> new PrimaryDetectionMethod.Sentinels(SentinelSchema.resolve(sentinel, nodes, mistakes)));
         return sentinels.or(() -> written.located(PrimarySchema.PRIMARY)
                 .flatMap(choice ->
                         choice.value().equals(Choice.ROLE) ? Optional.of(byRole(check)) : named(choice, backends)));
     }
 
-    private static PrimarySource byRole(Check check) {
+    private static PrimaryDetectionMethod byRole(Check check) {
         Optional<Check.Redis> asked = redis(check);
-        return new PrimarySource.ByRole(
+        return new PrimaryDetectionMethod.ByRole(
                 asked.flatMap(Check.Redis::login),
                 asked.flatMap(Check.Redis::tls).orElse(HealthCheckTlsSettings.OFF));
     }
 
-    private Optional<PrimarySource> named(Located<Choice> choice, List<Backend> backends) {
+    private Optional<PrimaryDetectionMethod> named(Located<Choice> choice, List<Backend> backends) {
         List<BackendId> meant = backends.stream()
                 .map(Backend::id)
                 .filter(backend -> choice.value().names(backend.endpoint()))
@@ -58,7 +58,7 @@ record PrimarySettingsResolver(NodeLookup nodes, ErrorCollector mistakes) {
                             + (meant.isEmpty() ? "none" : "more than one")
                             + " of its backends, expected role or one of " + all);
         }
-        return meant.size() == 1 ? Optional.of(new PrimarySource.Named(meant.getFirst())) : Optional.empty();
+        return meant.size() == 1 ? Optional.of(new PrimaryDetectionMethod.Named(meant.getFirst())) : Optional.empty();
     }
 
     /** Builds the read pool from another service's replicas. Returns empty if that service has a mistake. */

@@ -3,10 +3,10 @@ package org.bolabaden.outrider.config.registry.load.services;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 
 /**
  * A decoded service, without the parts that depend on other files or on this node.
@@ -17,9 +17,9 @@ import org.bolabaden.outrider.config.registry.yaml.Values;
  */
 public record RawService(
         Located<ServiceName> name,
-        Section section,
+        ServicesYamlSection section,
         Optional<Located<Integer>> port,
-        Values keys,
+        DecodedValues keys,
         Optional<ReadsOf> readsOf) {
     /**
      * The origin of a read pool.

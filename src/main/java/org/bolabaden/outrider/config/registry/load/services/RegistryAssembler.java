@@ -11,15 +11,15 @@ import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.DiscoveredHostSettings;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.FollowedBackendOverride;
+import org.bolabaden.outrider.config.registry.HaproxyBackendOverride;
 import org.bolabaden.outrider.config.registry.MachineAddresses;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
-import org.bolabaden.outrider.config.registry.WireProtocol;
+import org.bolabaden.outrider.config.registry.BackendProtocol;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.checks.CheckKind;
 import org.bolabaden.outrider.config.registry.load.checks.CheckKinds;
@@ -33,8 +33,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
-import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.config.registry.yaml.DuplicateNameChecker;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Combines the files of a registry. It checks that names are unique, and fills in inherited values. */
@@ -50,10 +50,10 @@ public final class RegistryAssembler {
     private final ErrorCollector mistakes;
     private final List<RawService> services = new ArrayList<>();
     private final Map<NodeName, Node> nodes = new LinkedHashMap<>();
-    private final UniqueNames nodeNames;
-    private final ServiceOverlapCheck places;
-    private final CheckMemoryLimit checkMemory;
-    private Values defaults = Values.NONE;
+    private final DuplicateNameChecker nodeNames;
+    private final ServiceOverlapValidator places;
+    private final HealthCheckMemoryLimit checkMemory;
+    private DecodedValues defaults = DecodedValues.NONE;
     private DiscoverySchema.Written discovered = DiscoverySchema.Written.NOTHING;
     private boolean discovers;
     private int size;
@@ -67,9 +67,9 @@ public final class RegistryAssembler {
     public RegistryAssembler(NodeSettings settings, ErrorCollector mistakes) {
         this.settings = settings;
         this.mistakes = mistakes;
-        this.nodeNames = new UniqueNames("duplicate node", mistakes);
-        this.places = new ServiceOverlapCheck(mistakes);
-        this.checkMemory = new CheckMemoryLimit(mistakes);
+        this.nodeNames = new DuplicateNameChecker("duplicate node", mistakes);
+        this.places = new ServiceOverlapValidator(mistakes);
+        this.checkMemory = new HealthCheckMemoryLimit(mistakes);
     }
 
     public void add(RawRegistry file) {
@@ -122,12 +122,12 @@ public final class RegistryAssembler {
      */
     public Registry build(String version, UnaryOperator<Service> shared) {
         places.claim(services);
-        DependencyCheck.check(services, mistakes);
+        DependsOnValidator.check(services, mistakes);
         MachineAddresses machine = MachineAddresses.read();
         NodeLookup lookup = new NodeLookup(nodes.values(), directHosts(), settings.node(), machine::has);
-        ProxyLoopCheck binds = ProxyLoopCheck.here(settings, machine::has);
+        ProxyLoopDetector binds = ProxyLoopDetector.here(settings, machine::has);
         Map<ServiceName, Service> built = new LinkedHashMap<>();
-        for (Section section : Section.values()) {
+        for (ServicesYamlSection section : ServicesYamlSection.values()) {
             services.stream()
                     .filter(service ->
                             service.section() == section && service.keys().has(ServiceSchema.BACKENDS))
@@ -140,7 +140,7 @@ public final class RegistryAssembler {
                                 built.putIfAbsent(made.name(), shared.apply(made));
                             }));
         }
-        Check.Schedule schedule = RegistrySchema.inherited(defaults, Section.HTTP)
+        Check.Schedule schedule = RegistrySchema.inherited(defaults, ServicesYamlSection.HTTP)
                 .common(settings.healthChecks().schedule(), lookup::addressOf)
                 .schedule();
         return new Registry(
@@ -157,8 +157,8 @@ public final class RegistryAssembler {
         return settings.haproxy().followed();
     }
 
-    private Map<String, FollowedBackendOverride> entries(NodeLookup lookup) {
-        FollowedBackendOverrides entries = new FollowedBackendOverrides(followsHaproxy(), mistakes);
+    private Map<String, HaproxyBackendOverride> entries(NodeLookup lookup) {
+        HaproxyBackendOverrides entries = new HaproxyBackendOverrides(followsHaproxy(), mistakes);
         services.stream()
                 .filter(entries::accepts)
                 .takeWhile(_ -> !checkMemory.isExhausted())
@@ -198,11 +198,11 @@ public final class RegistryAssembler {
     }
 
     private Service build(RawService service, NodeLookup lookup) {
-        Values keys = service.keys();
+        DecodedValues keys = service.keys();
         Check check = check(service, lookup);
-        WireProtocol wire = WireProtocolSchema.of(service, check);
-        UpstreamTls tls = WireProtocolSchema.tls(service, check, wire);
-        UniqueNames endpoints = new UniqueNames("duplicate backend", mistakes);
+        BackendProtocol wire = BackendProtocolSchema.of(service, check);
+        UpstreamTls tls = BackendProtocolSchema.tls(service, check, wire);
+        DuplicateNameChecker endpoints = new DuplicateNameChecker("duplicate backend", mistakes);
         List<Backend> backends = new ArrayList<>();
         for (Located<RawBackend> written : keys.list(ServiceSchema.BACKENDS)) {
             Endpoint at = written.value().endpoint();
@@ -278,7 +278,7 @@ public final class RegistryAssembler {
     }
 
     private static Backend backend(
-            BackendId id, RawBackend written, UpstreamTls tls, Check check, WireProtocol wire, NodeLookup lookup) {
+            BackendId id, RawBackend written, UpstreamTls tls, Check check, BackendProtocol wire, NodeLookup lookup) {
         String host = id.endpoint().host();
         NodeName node = written.url().isPresent() ? lookup.nodeOfUrl(host) : lookup.nodeOf(host);
         Endpoint address = new Endpoint(lookup.addressOf(host), id.endpoint().port());

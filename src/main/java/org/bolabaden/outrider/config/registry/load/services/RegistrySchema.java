@@ -4,23 +4,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
 import org.bolabaden.outrider.config.registry.load.checks.RawCheck;
-import org.bolabaden.outrider.config.registry.load.common.RightsRestrictedSchema;
+import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
-import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
-import org.bolabaden.outrider.config.registry.yaml.TableSchema;
-import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.config.registry.yaml.DictionarySchema;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 
 /** Describes services.yaml, and the files that it includes. */
 public final class RegistrySchema {
@@ -33,13 +33,13 @@ public final class RegistrySchema {
             "More files with the same keys, relative to this one. `*`, `?`, `[]` and `**` are allowed.");
     static final Key<String> ADDRESS = Key.optional(
             "address",
-            RightsRestrictedSchema.host(ScalarSchemas.HOST),
+            PermissionCheckedSchema.host(ScalarSchemas.HOST),
             "Where the node is reached, if not by its name.");
-    static final Key<List<TableSchema.Row<String, Values>>> NODES = Key.optional(
+    static final Key<List<DictionarySchema.Row<String, DecodedValues>>> NODES = Key.optional(
             "nodes",
-            new TableSchema<>(
+            new DictionarySchema<>(
                     ScalarSchemas.HOST,
-                    MappingSchema.of(
+                    FixedKeyMappingSchema.of(
                             "a mapping such as {address: 10.8.0.1}, or {}",
                             List.of(ADDRESS, MaintenanceSchema.KEY),
                             fields -> fields),
@@ -48,15 +48,15 @@ public final class RegistrySchema {
 
     private static final Key<RawCheck> CHECK =
             Key.optional("check", CheckSchema.FORM, "The keys that every check inherits.");
-    private static final Schema<RawCheck> OF_SECTION = MappingSchema.of(
+    private static final Schema<RawCheck> OF_SECTION = FixedKeyMappingSchema.of(
             "a mapping with check", List.of(CHECK), fields -> fields.get(CHECK).orElse(RawCheck.NOTHING));
     private static final Key<RawCheck> OF_HTTP =
             Key.optional("http", OF_SECTION, "What http services inherit. Overrides the general defaults.");
     private static final Key<RawCheck> OF_TCP =
             Key.optional("tcp", OF_SECTION, "What tcp services inherit. Overrides the general defaults.");
-    static final Key<Values> DEFAULTS = Key.optional(
+    static final Key<DecodedValues> DEFAULTS = Key.optional(
             "defaults",
-            MappingSchema.of("a mapping with check, http or tcp", List.of(CHECK, OF_HTTP, OF_TCP), fields -> fields),
+            FixedKeyMappingSchema.of("a mapping with check, http or tcp", List.of(CHECK, OF_HTTP, OF_TCP), fields -> fields),
             "What all services inherit.");
     static final Key<Boolean> ALLOW_SHRINK = ScalarSchemas.flag(
             "allow_shrink",
@@ -64,13 +64,13 @@ public final class RegistrySchema {
             "Allow removing more than half of the services or backends. Without it such a change needs confirmation.");
     static final Key<DiscoverySchema.Written> DISCOVERY = Key.optional(
             "discovery", DiscoverySchema.OF_REGISTRY, "Rules for the services discovered from container labels.");
-    private static final Key<List<TableSchema.Row<String, Values>>> HTTP = Key.optional(
+    private static final Key<List<DictionarySchema.Row<String, DecodedValues>>> HTTP = Key.optional(
             "http",
-            new TableSchema<>(SiteSchema.HOST, ServiceSchema.HTTP, "a mapping of host names to services"),
+            new DictionarySchema<>(SiteSchema.HOST, ServiceSchema.HTTP, "a mapping of host names to services"),
             "Services that clients reach by host name.");
-    private static final Key<List<TableSchema.Row<String, Values>>> TCP = Key.optional(
+    private static final Key<List<DictionarySchema.Row<String, DecodedValues>>> TCP = Key.optional(
             "tcp",
-            new TableSchema<>(ServiceSchema.TCP_NAME, ServiceSchema.TCP, "a mapping of names to services"),
+            new DictionarySchema<>(ServiceSchema.TCP_NAME, ServiceSchema.TCP, "a mapping of names to services"),
             "Services that clients reach by port.");
 
     private static final String NO_UDP =
@@ -78,14 +78,14 @@ public final class RegistrySchema {
                     + " provider, or a DNS record for each node that has the service";
 
     /** The schema of services.yaml itself. */
-    public static final MappingSchema<RawRegistry> ROOT = MappingSchema.checked(
+    public static final FixedKeyMappingSchema<RawRegistry> ROOT = FixedKeyMappingSchema.checked(
                     "a file that begins with version: 1",
                     List.of(VERSION, INCLUDE, ALLOW_SHRINK, NODES, DEFAULTS, DISCOVERY, HTTP, TCP),
                     RegistrySchema::build)
             .refusing(Map.of("udp", NO_UDP));
 
     /** The schema of a file that services.yaml includes. */
-    public static final MappingSchema<RawRegistry> INCLUDED = MappingSchema.checked(
+    public static final FixedKeyMappingSchema<RawRegistry> INCLUDED = FixedKeyMappingSchema.checked(
                     "a mapping with http, tcp, nodes or include",
                     List.of(VERSION, INCLUDE, NODES, HTTP, TCP),
                     RegistrySchema::build)
@@ -105,7 +105,7 @@ public final class RegistrySchema {
     private RegistrySchema() {}
 
     /** What the checks of a section's services inherit. */
-    static RawCheck inherited(Values defaults, Section section) {
+    static RawCheck inherited(DecodedValues defaults, ServicesYamlSection section) {
         Key<RawCheck> own =
                 switch (section) {
                     case HTTP -> OF_HTTP;
@@ -116,11 +116,11 @@ public final class RegistrySchema {
                 .under(defaults.get(own).orElse(RawCheck.NOTHING));
     }
 
-    private static Optional<RawRegistry> build(Fields fields) {
+    private static Optional<RawRegistry> build(DecodedMapping fields) {
         List<RawService> services = new ArrayList<>();
-        fields.list(HTTP).forEach(row -> services.add(service(Section.HTTP, row)));
+        fields.list(HTTP).forEach(row -> services.add(service(ServicesYamlSection.HTTP, row)));
         fields.list(TCP).forEach(row -> {
-            RawService service = service(Section.TCP, row);
+            RawService service = service(ServicesYamlSection.TCP, row);
             services.add(service);
             row.value()
                     .located(PrimarySchema.READ_POOL)
@@ -130,12 +130,12 @@ public final class RegistrySchema {
         return Optional.of(new RawRegistry(fields, List.copyOf(services)));
     }
 
-    private static RawService service(Section section, TableSchema.Row<String, Values> row) {
+    private static RawService service(ServicesYamlSection section, DictionarySchema.Row<String, DecodedValues> row) {
         Located<String> name = row.name();
         // A wildcard cannot be a name in HAProxy, a metric or a URL. So it becomes the service's host, and the service
         // is named after an example host that matches it.
-        Values keys = name.value().contains("*")
-                ? Values.of(SiteSchema.HOSTS, new Located<>(List.of(name), name.place(), name.path()))
+        DecodedValues keys = name.value().contains("*")
+                ? DecodedValues.of(SiteSchema.HOSTS, new Located<>(List.of(name), name.place(), name.path()))
                         .under(row.value())
                 : row.value().detached();
         return new RawService(
@@ -146,7 +146,7 @@ public final class RegistrySchema {
                 Optional.empty());
     }
 
-    private static Optional<RawService> readPool(RawService service, Located<Values> pool, ErrorCollector mistakes) {
+    private static Optional<RawService> readPool(RawService service, Located<DecodedValues> pool, ErrorCollector mistakes) {
         ServiceName primary = service.name().value();
         String name = primary.value() + ENDING;
         if (ServiceSchema.TCP_NAME.parse(name).isEmpty()) {
@@ -158,7 +158,7 @@ public final class RegistrySchema {
         }
         return Optional.of(new RawService(
                 new Located<>(new ServiceName(name), pool.place(), pool.path()),
-                Section.TCP,
+                ServicesYamlSection.TCP,
                 pool.value().located(PrimarySchema.PORT),
                 service.keys(),
                 Optional.of(new RawService.ReadsOf(primary, pool.value().get(PrimarySchema.MAX_LAG)))));

@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
-import org.bolabaden.outrider.config.registry.load.checks.CheckTlsSchema;
+import org.bolabaden.outrider.config.registry.load.checks.TlsOptionsSchema;
 import org.bolabaden.outrider.config.registry.load.checks.RedisCheckSchema;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
-import org.bolabaden.outrider.config.registry.load.common.RightsRestrictedSchema;
+import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
-import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
-import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
-import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.DuplicateNameChecker;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
@@ -35,7 +35,7 @@ final class SentinelSchema {
     private static final Key<List<Located<Endpoint>>> SENTINELS = Key.required(
             "sentinels",
             new ListSchema<>(
-                    new RightsRestrictedSchema<>(
+                    new PermissionCheckedSchema<>(
                                     ScalarSchemas.ENDPOINT, (limits, sentinel) -> limits.ofHost(sentinel.host()))
                             .located(),
                     1,
@@ -59,18 +59,18 @@ final class SentinelSchema {
             "File with the password for the sentinels in its first line. Default: password-file.");
     private static final Key<HealthCheckTlsSettings> TLS = Key.optional(
                     "tls",
-                    CheckTlsSchema.FORM,
+                    TlsOptionsSchema.FORM,
                     "Enables or configures TLS to Redis. Certificates are always" + " verified.")
             .byDefault(HealthCheckTlsSettings.OFF, BooleanNode.FALSE);
     private static final Key<HealthCheckTlsSettings> SENTINEL_TLS =
-            Key.optional("sentinel-tls", CheckTlsSchema.FORM, "TLS to the sentinels. Default: same as tls.");
+            Key.optional("sentinel-tls", TlsOptionsSchema.FORM, "TLS to the sentinels. Default: same as tls.");
     private static final Key<Duration> ISOLATION = Key.optional(
             "isolation",
             ScalarSchemas.duration("1s", "1d"),
             "Take the primary out when no majority of the sentinels has answered for this long. Default: never. See"
                     + " docs/reference/services.md#redis first.");
 
-    static final MappingSchema<Values> FORM = MappingSchema.checked(
+    static final FixedKeyMappingSchema<DecodedValues> FORM = FixedKeyMappingSchema.checked(
             "a mapping with master and sentinels",
             List.of(
                     MASTER,
@@ -86,7 +86,7 @@ final class SentinelSchema {
 
     private SentinelSchema() {}
 
-    private static Optional<Values> verified(Fields fields) {
+    private static Optional<DecodedValues> verified(DecodedMapping fields) {
         if (!fields.has(PASSWORD_FILE)) {
             refuseUser(USER, "password-file", fields);
             if (!fields.has(SENTINEL_PASSWORD_FILE)) {
@@ -98,14 +98,14 @@ final class SentinelSchema {
         return complete ? Optional.of(fields) : Optional.empty();
     }
 
-    private static void refuseUser(Key<String> user, String missing, Fields fields) {
+    private static void refuseUser(Key<String> user, String missing, DecodedMapping fields) {
         if (fields.get(user).isPresent()) {
             fields.error(user, "a user without a password, expected " + missing + " beside it");
         }
     }
 
     /** Builds the Sentinel settings, once the addresses of the nodes are known. */
-    static SentinelSettings resolve(Values written, NodeLookup nodes, ErrorCollector mistakes) {
+    static SentinelSettings resolve(DecodedValues written, NodeLookup nodes, ErrorCollector mistakes) {
         Optional<String> own = written.get(SENTINEL_USER);
         Optional<LoginCredentials> redis =
                 written.get(PASSWORD_FILE).map(file -> new LoginCredentials(written.get(USER), file));
@@ -131,7 +131,7 @@ final class SentinelSchema {
      */
     private static List<Endpoint> reached(
             List<Located<Endpoint>> sentinels, NodeLookup nodes, ErrorCollector mistakes) {
-        UniqueNames once = new UniqueNames("duplicate sentinel", mistakes);
+        DuplicateNameChecker once = new DuplicateNameChecker("duplicate sentinel", mistakes);
         List<Endpoint> reached = new ArrayList<>();
         for (Located<Endpoint> written : sentinels) {
             Endpoint at = written.value();

@@ -5,24 +5,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Balance;
+import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.CachePolicy;
 import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
 import org.bolabaden.outrider.config.registry.load.checks.RawCheck;
-import org.bolabaden.outrider.config.registry.load.common.RightsRestrictedSchema;
+import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.common.TraefikNameSchemas;
 import org.bolabaden.outrider.config.registry.load.services.BackendSchema.RawBackend;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
-import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
-import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 
 /** Describes the keys under a service's name, in both the http and the tcp section. */
 final class ServiceSchema {
@@ -36,7 +36,7 @@ final class ServiceSchema {
             "[A-Za-z0-9][A-Za-z0-9._-]{0," + (LONGEST_NAME - 1) + "}");
 
     private static final Schema<List<Located<RawBackend>>> SOME_BACKENDS = new ListSchema<>(
-            new RightsRestrictedSchema<>(
+            new PermissionCheckedSchema<>(
                             BackendSchema.FORM,
                             (limits, backend) ->
                                     limits.ofHost(backend.endpoint().host()))
@@ -55,11 +55,11 @@ final class ServiceSchema {
             "nodes",
             new ListSchema<>(ScalarSchemas.HOST.located(), 1, "a list of nodes"),
             "For a service without backends: the only nodes whose containers may serve it.");
-    static final Key<Balance> BALANCE = Key.optional(
+    static final Key<BalanceAlgorithm> BALANCE = Key.optional(
                     "balance",
-                    ScalarSchemas.word("a load-balancing algorithm", Balance.class),
+                    ScalarSchemas.word("a load-balancing algorithm", BalanceAlgorithm.class),
                     "How new requests or sessions are spread.")
-            .byDefault(Balance.ROUNDROBIN, Balance.ROUNDROBIN.key());
+            .byDefault(BalanceAlgorithm.ROUNDROBIN, BalanceAlgorithm.ROUNDROBIN.key());
     static final Key<RawCheck> CHECK =
             Key.optional("check", CheckSchema.FORM, "How the backends are checked. What is left out is inherited.");
     static final Key<List<Located<String>>> ALIASES = Key.optional(
@@ -97,7 +97,7 @@ final class ServiceSchema {
             new ListSchema<>(TCP_NAME.map(ServiceName::new).located(), 0, "a list of services"),
             "Services that this one needs. While one of them is down, warnings about this one are muted.");
 
-    static final MappingSchema<Values> HTTP = MappingSchema.<Values>checked(
+    static final FixedKeyMappingSchema<DecodedValues> HTTP = FixedKeyMappingSchema.<DecodedValues>checked(
                     "a mapping with backends",
                     with(SiteSchema.OF_HTTP, HTTP_BACKENDS, ALIASES, CACHE, MIDDLEWARES, NODES),
                     ServiceSchema::http)
@@ -114,7 +114,7 @@ final class ServiceSchema {
                     "applies to all http services of a node, expected it under haproxy in watcher.yaml, or"
                             + " proxyProtocol at Traefik's entry point"));
 
-    static final MappingSchema<Values> TCP = MappingSchema.<Values>checked(
+    static final FixedKeyMappingSchema<DecodedValues> TCP = FixedKeyMappingSchema.<DecodedValues>checked(
                     "a mapping with port and backends",
                     with(
                             SiteSchema.OF_TCP,
@@ -151,7 +151,7 @@ final class ServiceSchema {
                                 CHECK,
                                 STANDBYS,
                                 IGNORE,
-                                WireProtocolSchema.TLS,
+                                BackendProtocolSchema.TLS,
                                 DEPENDS_ON,
                                 MaintenanceSchema.KEY,
                                 backends),
@@ -160,12 +160,12 @@ final class ServiceSchema {
                 .toList();
     }
 
-    private static Optional<Values> http(Fields fields) {
+    private static Optional<DecodedValues> http(DecodedMapping fields) {
         if (fields.has(BACKENDS)) {
             fields.error(NODES, "cannot be combined with 'backends', expected one of the two");
         } else {
             Stream.concat(
-                            Stream.<Key<?>>of(ALIASES, CACHE, MIDDLEWARES, WireProtocolSchema.TLS, DEPENDS_ON),
+                            Stream.<Key<?>>of(ALIASES, CACHE, MIDDLEWARES, BackendProtocolSchema.TLS, DEPENDS_ON),
                             SiteSchema.OF_HTTP.stream())
                     .forEach(key -> fields.error(
                             key,

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import org.bolabaden.outrider.config.registry.HostClaim;
+import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
-import org.bolabaden.outrider.config.registry.load.common.RightsRestrictedSchema;
+import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.common.TraefikNameSchemas;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
@@ -20,11 +20,11 @@ import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
-import org.bolabaden.outrider.config.registry.yaml.TableSchema;
-import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.config.registry.yaml.DictionarySchema;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 
 /** Describes the keys of a service that say what the proxy does for it. */
 public final class SiteSchema {
@@ -65,7 +65,7 @@ public final class SiteSchema {
     private static final Key<Boolean> STRIP_PATH =
             ScalarSchemas.flag("strip_path", false, "Remove the matched path, so that the backend gets /api/x as /x.");
 
-    private static final Schema<Map<String, String>> HEADERS = HeadersSchema.byName(new TableSchema<>(
+    private static final Schema<Map<String, String>> HEADERS = HeadersSchema.byName(new DictionarySchema<>(
             ScalarSchemas.matching(
                             "the name of a header to set",
                             "1 to 64 letters, digits and hyphens, and not Connection, Content-Length or Transfer-Encoding",
@@ -90,7 +90,7 @@ public final class SiteSchema {
     private static final Key<Boolean> COMPRESS = ScalarSchemas.flag("compress", false, "Compress text responses.");
     static final Key<Map<String, String>> REDIRECTS = Key.optional(
             "redirects",
-            HeadersSchema.byName(new TableSchema<>(
+            HeadersSchema.byName(new DictionarySchema<>(
                     ScalarSchema.text(
                             "a redirect source",
                             "a host name, a path, or a path that ends with /*",
@@ -119,7 +119,7 @@ public final class SiteSchema {
     private static final Key<List<Path>> ERROR_PAGES = Key.optional(
             "error_pages",
             new ListSchema<>(
-                    RightsRestrictedSchema.file(FilePathSchemas.PLAIN_FORM), 1, "a list of files, such as [503.html]"),
+                    PermissionCheckedSchema.file(FilePathSchemas.PLAIN_FORM), 1, "a list of files, such as [503.html]"),
             "Files that replace HAProxy's error pages, named by their status, such as 503.html. HAProxy only.");
 
     // An error page must be named after a status that HAProxy generates. This also keeps a registry from publishing any
@@ -136,19 +136,19 @@ public final class SiteSchema {
                     "[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}(@[a-z]{1,64})?"),
             "Traefik's TLS options.");
     private static final Key<Boolean> REQUIRED = ScalarSchemas.flag("required", true, "Redirect plain HTTP to HTTPS.");
-    static final Key<Values> HTTPS = Key.optional(
+    static final Key<DecodedValues> HTTPS = Key.optional(
             "https",
-            MappingSchema.of(
+            FixedKeyMappingSchema.of(
                     "a mapping with resolver, options or required",
                     List.of(RESOLVER, OPTIONS, REQUIRED),
                     fields -> fields),
             "TLS towards clients.");
     private static final Key<Path> CERTIFICATE = Key.optional(
             "certificate",
-            RightsRestrictedSchema.file(FilePathSchemas.PLAIN_FORM),
+            PermissionCheckedSchema.file(FilePathSchemas.PLAIN_FORM),
             "PEM file with a certificate and its key. With it, HAProxy terminates TLS for this service.");
     public static final Key<List<String>> ACCEPT_PROXY = Key.optional(
-            "accept_proxy", AccessSchema.ADDRESSES, "The addresses of proxies in front that send the PROXY protocol.");
+            "accept_proxy", AccessControlSchema.ADDRESSES, "The addresses of proxies in front that send the PROXY protocol.");
 
     private static final Key<Boolean> PUBLIC = ScalarSchemas.flag(
             "public",
@@ -160,11 +160,11 @@ public final class SiteSchema {
             HOSTS,
             PATHS,
             STRIP_PATH,
-            AccessSchema.ALLOW,
-            AccessSchema.BASIC_AUTH,
-            AccessSchema.FORWARD_AUTH,
-            AccessSchema.RATE_LIMIT,
-            AccessSchema.MAX_BODY,
+            AccessControlSchema.ALLOW,
+            AccessControlSchema.BASIC_AUTH,
+            AccessControlSchema.FORWARD_AUTH,
+            AccessControlSchema.RATE_LIMIT,
+            AccessControlSchema.MAX_BODY,
             REQUEST_HEADERS,
             RESPONSE_HEADERS,
             COMPRESS,
@@ -174,17 +174,17 @@ public final class SiteSchema {
             MAX_SESSIONS,
             ERROR_PAGES,
             HTTPS,
-            WireProtocolSchema.PROTOCOL,
-            WireProtocolSchema.SEND_PROXY);
+            BackendProtocolSchema.PROTOCOL,
+            BackendProtocolSchema.SEND_PROXY);
     public static final List<Key<?>> OF_TCP = List.of(
             SNI,
             CERTIFICATE,
             ACCEPT_PROXY,
             PUBLIC,
-            AccessSchema.ALLOW,
+            AccessControlSchema.ALLOW,
             TIMEOUT,
             MAX_SESSIONS,
-            WireProtocolSchema.SEND_PROXY);
+            BackendProtocolSchema.SEND_PROXY);
 
     private SiteSchema() {}
 
@@ -196,22 +196,22 @@ public final class SiteSchema {
     }
 
     /** Returns the paths of a service. An empty list means all paths. */
-    static List<String> paths(Values keys) {
+    static List<String> paths(DecodedValues keys) {
         return keys.list(PATHS).contains("")
                 ? List.of()
                 : keys.list(PATHS).stream().distinct().toList();
     }
 
     /** Builds the site settings from a service's keys. */
-    static Site of(Values keys, NodeLookup lookup) {
-        Values https = keys.get(HTTPS).orElse(Values.NONE);
+    static Site of(DecodedValues keys, NodeLookup lookup) {
+        DecodedValues https = keys.get(HTTPS).orElse(DecodedValues.NONE);
         Site site = new Site(
                 new Site.Reach(
                         keys.list(keys.has(SNI) ? SNI : HOSTS).stream()
                                 .map(Located::value)
                                 .toList(),
                         paths(keys)),
-                AccessSchema.of(keys, lookup),
+                AccessControlSchema.of(keys, lookup),
                 new Site.Changes(
                         keys.value(STRIP_PATH),
                         keys.get(REQUEST_HEADERS).orElse(Map.of()),
@@ -233,13 +233,13 @@ public final class SiteSchema {
     }
 
     /** Reports keys of a service that do not go together. */
-    static void verify(Service service, Values keys, ErrorCollector mistakes) {
+    static void verify(Service service, DecodedValues keys, ErrorCollector mistakes) {
         BiConsumer<Key<?>, String> refuse = (key, why) -> keys.located(key).ifPresent(at -> mistakes.add(at, why));
         Site site = service.site();
         if (site.changes().stripPath() && site.reach().paths().isEmpty()) {
             refuse.accept(STRIP_PATH, "there is no path to strip, expected paths such as [/api] beside it");
         }
-        if (site.changes().stripPath() && site.reach().paths().stream().anyMatch(HostClaim::isExact)) {
+        if (site.changes().stripPath() && site.reach().paths().stream().anyMatch(HostPathRoute::isExact)) {
             refuse.accept(
                     STRIP_PATH,
                     "cannot strip an exact path (one that ends with $); move that path to a separate service");
@@ -275,7 +275,7 @@ public final class SiteSchema {
             refuse.accept(
                     MAX_SESSIONS, "would leave clients queued for the former primary after a failover, expected maxclients in Redis instead");
             refuse.accept(
-                    WireProtocolSchema.SEND_PROXY,
+                    BackendProtocolSchema.SEND_PROXY,
                     "Redis does not know the PROXY protocol, expected a service without it");
         }
         site.changes().redirects().forEach((from, to) -> {

@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
-import org.bolabaden.outrider.config.registry.settings.CommandSocket;
+import org.bolabaden.outrider.config.registry.settings.CliSocketSetting;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Api;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.ApiTls;
 import org.bolabaden.outrider.config.registry.yaml.ErrorHints;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
@@ -45,11 +45,11 @@ final class ApiSchema {
             new ListSchema<>(ScalarSchemas.HOST, 0, "a list of host names"),
             "Additional names allowed in the Host header. IP addresses, node names and names without a dot are"
                     + " always allowed.");
-    private static final Key<CommandSocket> SOCKET = Key.optional(
+    private static final Key<CliSocketSetting> SOCKET = Key.optional(
             "socket",
             socket().then((socket, where) -> Optional.of(
-                    socket.value() instanceof CommandSocket.At(Path path)
-                            ? new CommandSocket.At(where.file().resolve(path))
+                    socket.value() instanceof CliSocketSetting.At(Path path)
+                            ? new CliSocketSetting.At(where.file().resolve(path))
                             : socket.value())),
             "The UNIX socket for the commands on this node, open to Outrider's user and group. off: none. Default:"
                     + " api.sock in state_dir.");
@@ -66,7 +66,7 @@ final class ApiSchema {
             "PEM file with the CAs that sign client certificates, for mTLS. Default: none is needed.");
     private static final Key<ApiTls> TLS = Key.optional(
             "tls",
-            MappingSchema.of(
+            FixedKeyMappingSchema.of(
                     "a mapping with certificate_file, key_file or client_ca_file",
                     List.of(CERTIFICATE, KEY, CLIENT_CA),
                     fields -> new ApiTls(
@@ -75,7 +75,7 @@ final class ApiSchema {
                             fields.get(CLIENT_CA))),
             "TLS for the HTTP interface.");
 
-    static final Schema<Api> FORM = MappingSchema.of(
+    static final Schema<Api> FORM = FixedKeyMappingSchema.of(
             "a mapping with listen or token_file",
             List.of(LISTEN, TOKEN_FILE, READ_TOKEN_FILE, SOCKET, AGENT_CHECK, HOSTS, TLS),
             fields -> new Api(
@@ -89,15 +89,15 @@ final class ApiSchema {
 
     private ApiSchema() {}
 
-    private static ScalarSchema<CommandSocket> socket() {
+    private static ScalarSchema<CliSocketSetting> socket() {
         return new ScalarSchema<>(
                 FilePathSchemas.WRITTEN.noun(),
                 FilePathSchemas.WRITTEN.expected() + ", or off",
                 Set.of(Scalar.Type.TEXT, Scalar.Type.TRUTH),
                 text -> switch (text) {
-                    case "off", "false" -> Optional.of(new CommandSocket.Off());
+                    case "off", "false" -> Optional.of(new CliSocketSetting.Off());
                     case "on", "true" -> Optional.of(Api.DEFAULT.socket());
-                    default -> FilePathSchemas.WRITTEN.parse(text).map(CommandSocket.At::new);
+                    default -> FilePathSchemas.WRITTEN.parse(text).map(CliSocketSetting.At::new);
                 },
                 schema -> {
                     ArrayNode any = schema.putArray("anyOf");

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 
@@ -45,13 +45,13 @@ final class CertificatesSchema {
             "key_file", FilePathSchemas.FORM, "File with the HMAC key that the CA gave you, in base64url.");
     private static final Key<CertificateSettings.ExternalAccount> EXTERNAL_ACCOUNT = Key.optional(
             "external_account",
-            MappingSchema.of(
+            FixedKeyMappingSchema.of(
                     "a mapping with key_id and key_file",
                     List.of(KEY_ID, KEY_FILE),
                     fields -> new CertificateSettings.ExternalAccount(fields.value(KEY_ID), fields.value(KEY_FILE))),
             "The credentials for a CA that demands external account binding (EAB). Default: none.");
 
-    static final Schema<CertificateSettings> FORM = MappingSchema.of(
+    static final Schema<CertificateSettings> FORM = FixedKeyMappingSchema.of(
             "a mapping such as {email: admin@example.org}, or {}",
             List.of(EMAIL, DIRECTORY, CA_FILE, IMPORT_DIR, EXTERNAL_ACCOUNT),
             fields -> new CertificateSettings(

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
-import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
-import org.bolabaden.outrider.config.registry.settings.DistributionSettings.Method;
-import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings.Method;
+import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 
 /** Describes distribution.yaml. */
 public final class DistributionSchema {
@@ -65,14 +65,14 @@ public final class DistributionSchema {
     private static final List<Key<?>> OF_GIT = List.of(
             REPO, BRANCH, PATH, INTERVAL, TIMEOUT, KEY_FILE, KNOWN_HOSTS_FILE, TOKEN_FILE, ALLOWED_SIGNERS_FILE);
 
-    public static final MappingSchema<DistributionSettings> FORM = MappingSchema.checked(
+    public static final FixedKeyMappingSchema<RegistryDistributionSettings> FORM = FixedKeyMappingSchema.checked(
             "a mapping with method",
             Stream.<Key<?>>concat(Stream.of(METHOD), OF_GIT.stream()).toList(),
             DistributionSchema::build);
 
     private DistributionSchema() {}
 
-    private static Optional<DistributionSettings> build(Fields fields) {
+    private static Optional<RegistryDistributionSettings> build(DecodedMapping fields) {
         return fields.get(METHOD).flatMap(method -> {
             if (method != Method.GIT) {
                 OF_GIT.forEach(key -> fields.error(
@@ -80,31 +80,31 @@ public final class DistributionSchema {
                         "applies only to method: git; with " + method.key()
                                 + (method == Method.PEERS ? " the other nodes bring" : " something else writes")
                                 + " services.yaml, expected only 'method'"));
-                return Optional.of(new DistributionSettings(method, Optional.empty()));
+                return Optional.of(new RegistryDistributionSettings(method, Optional.empty()));
             }
             if (!fields.has(REPO)) {
                 fields.error("'repo' is missing, expected it for method: git");
             }
             return fields.get(REPO).map(repo -> {
                 judge(fields, repo);
-                return new DistributionSettings(method, Optional.of(git(fields, repo)));
+                return new RegistryDistributionSettings(method, Optional.of(git(fields, repo)));
             });
         });
     }
 
-    private static void judge(Fields fields, String repo) {
-        RepositoryAddress.fault(repo).ifPresent(fault -> fields.error(REPO, fault));
-        if (!RepositoryAddress.overSsh(repo)) {
+    private static void judge(DecodedMapping fields, String repo) {
+        GitUrlValidator.fault(repo).ifPresent(fault -> fields.error(REPO, fault));
+        if (!GitUrlValidator.overSsh(repo)) {
             List.of(KEY_FILE, KNOWN_HOSTS_FILE)
                     .forEach(key -> fields.error(key, "is for ssh, expected a 'repo' such as git@host:path"));
         }
-        if (!RepositoryAddress.keepsSecrets(repo)) {
+        if (!GitUrlValidator.keepsSecrets(repo)) {
             fields.error(TOKEN_FILE, "is for https, expected a 'repo' that begins with https://");
         }
     }
 
-    private static DistributionSettings.Git git(Fields fields, String repo) {
-        return new DistributionSettings.Git(
+    private static RegistryDistributionSettings.Git git(DecodedMapping fields, String repo) {
+        return new RegistryDistributionSettings.Git(
                 repo,
                 fields.value(BRANCH),
                 fields.get(PATH)

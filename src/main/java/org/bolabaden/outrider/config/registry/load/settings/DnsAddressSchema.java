@@ -10,11 +10,11 @@ import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.common.UrlSchemas;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.AddressSource;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
-import org.bolabaden.outrider.config.registry.yaml.EitherSchema;
-import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.support.names.HostName;
@@ -45,9 +45,9 @@ final class DnsAddressSchema {
     private static final Key<Integer> AGREE = Key.optional(
             "agree", ScalarSchemas.wholeNumber("a number of services", 1, 16), 2, "How many echo URLs must return the same address.");
 
-    static final Schema<AddressSource> FORM = new EitherSchema<>(
+    static final Schema<AddressSource> FORM = new ScalarOrMappingSchema<>(
             LITERAL.map(address -> new AddressSource.Static(List.of(address))),
-            MappingSchema.checked(
+            FixedKeyMappingSchema.checked(
                             "a mapping such as {interface: eth0}",
                             List.of(STATIC, INTERFACE, PRIVATE, ECHO, AGREE),
                             DnsAddressSchema::build)
@@ -55,7 +55,7 @@ final class DnsAddressSchema {
 
     private DnsAddressSchema() {}
 
-    private static Optional<AddressSource> build(Fields fields) {
+    private static Optional<AddressSource> build(DecodedMapping fields) {
         onlyWith(fields, PRIVATE, INTERFACE);
         onlyWith(fields, AGREE, ECHO);
         refuseSecond(fields);
@@ -65,7 +65,7 @@ final class DnsAddressSchema {
                 .or(() -> fields.get(ECHO).map(services -> echo(fields, services)));
     }
 
-    private static AddressSource echo(Fields fields, List<URI> services) {
+    private static AddressSource echo(DecodedMapping fields, List<URI> services) {
         int agree = fields.value(AGREE);
         int different = new HashSet<>(services).size();
         if (agree > different) {
@@ -75,7 +75,7 @@ final class DnsAddressSchema {
         return new AddressSource.Echo(services, agree);
     }
 
-    private static void refuseSecond(Fields fields) {
+    private static void refuseSecond(DecodedMapping fields) {
         Set<RecordType> types = new HashSet<>();
         fields.list(STATIC).stream()
                 .map(RecordType::of)
@@ -85,7 +85,7 @@ final class DnsAddressSchema {
                         fields.error("'static' has two addresses for " + type + ", expected one per address family"));
     }
 
-    private static void onlyWith(Fields fields, Key<?> key, Key<?> other) {
+    private static void onlyWith(DecodedMapping fields, Key<?> key, Key<?> other) {
         if (fields.has(key) && !fields.has(other)) {
             fields.error("'" + key.name() + "' is valid only together with '" + other.name() + "'; remove it");
         }

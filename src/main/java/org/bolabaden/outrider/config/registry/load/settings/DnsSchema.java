@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.checks.StatusRanges;
+import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.common.UrlSchemas;
@@ -21,11 +21,11 @@ import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.Rfc2136;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.Withdrawal;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
-import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
@@ -88,12 +88,12 @@ final class DnsSchema {
                     + " status` says so.");
     private static final Key<String> HOST =
             Key.optional("host", ScalarSchemas.HOST, "The host name for that probe. Default: the URL's.");
-    private static final Key<StatusRanges> STATUS = Key.optional(
+    private static final Key<HttpStatusRanges> STATUS = Key.optional(
             "status",
             ScalarSchema.text(
                     "a set of status codes",
                     "codes and ranges such as 200-399 or 200,204",
-                    text -> Optional.of(StatusRanges.parse(text)),
+                    text -> Optional.of(HttpStatusRanges.parse(text)),
                     schema -> schema.put("pattern", "^[0-9]{3}(-[0-9]{3})?(,[0-9]{3}(-[0-9]{3})?)*$")),
             "The status codes that are good, in quotes. Default: any answer.");
     private static final Key<Duration> AFTER = Key.optional(
@@ -103,12 +103,12 @@ final class DnsSchema {
             "How long the proxy must be unhealthy before the withdrawal.");
     private static final Key<EdgeCheck> EDGE = Key.optional(
             "unhealthy_edge",
-            MappingSchema.checked(
+            FixedKeyMappingSchema.checked(
                     "a mapping such as {after: 30s}", List.of(CHECK, HOST, STATUS, AFTER), DnsSchema::edgeCheck),
             "Withdraw the records while this node's proxies do not respond.");
     private static final Key<Withdrawal> WITHDRAW_ON = Key.optional(
             "withdraw_on",
-            MappingSchema.of(
+            FixedKeyMappingSchema.of(
                     "a mapping with drain or unhealthy_edge",
                     List.of(ON_DRAIN, EDGE),
                     fields -> new Withdrawal(fields.value(ON_DRAIN), fields.get(EDGE), Optional.empty())),
@@ -117,7 +117,7 @@ final class DnsSchema {
             "after", ScalarSchemas.duration("1m", "7d"), "How long a majority of the nodes must see the node down.");
     private static final Key<Duration> DEAD_PEERS = Key.optional(
             "withdraw_dead_peers",
-            MappingSchema.of("a mapping such as {after: 1m}", List.of(DEAD_AFTER), fields -> fields.value(DEAD_AFTER)),
+            FixedKeyMappingSchema.of("a mapping such as {after: 1m}", List.of(DEAD_AFTER), fields -> fields.value(DEAD_AFTER)),
             "Remove the records of a dead node. Default: never; the installer writes `{after: 1m}`.");
 
     private static final Key<Endpoint> SERVER =
@@ -135,7 +135,7 @@ final class DnsSchema {
             "File with Cloudflare's API token in its first line. Default: CF_API_TOKEN of the environment, or of"
                     + " secrets.env.");
 
-    static final MappingSchema<DnsSettings> FORM = MappingSchema.checked(
+    static final FixedKeyMappingSchema<DnsSettings> FORM = FixedKeyMappingSchema.checked(
             "a mapping such as {provider: cloudflare, names: [\"*.example.org\"], address: {interface: eth0}}",
             List.of(
                     PROVIDER,
@@ -157,7 +157,7 @@ final class DnsSchema {
 
     private DnsSchema() {}
 
-    private static Optional<DnsSettings> build(Fields fields) {
+    private static Optional<DnsSettings> build(DecodedMapping fields) {
         refuseOfOthers(fields);
         List<String> names = names(fields);
         // The provider is read first, so that its mistakes are reported even if the names are missing.
@@ -178,20 +178,20 @@ final class DnsSchema {
                         withdrawal(fields))));
     }
 
-    private static Optional<EdgeCheck> edgeCheck(Fields fields) {
+    private static Optional<EdgeCheck> edgeCheck(DecodedMapping fields) {
         if (!fields.has(CHECK) && (fields.has(HOST) || fields.has(STATUS))) {
             fields.error("'check' is missing, expected the URL to which 'host' and 'status' belong");
         }
         return Optional.of(new EdgeCheck(fields.get(CHECK), fields.get(HOST), fields.get(STATUS), fields.value(AFTER)));
     }
 
-    private static Withdrawal withdrawal(Fields fields) {
+    private static Withdrawal withdrawal(DecodedMapping fields) {
         Withdrawal own = fields.get(WITHDRAW_ON).orElse(Withdrawal.DEFAULT);
         return new Withdrawal(own.onDrain(), own.edge(), fields.get(DEAD_PEERS));
     }
 
     /** Returns the record names, and reports any that is repeated or lies outside the zone. */
-    private static List<String> names(Fields fields) {
+    private static List<String> names(DecodedMapping fields) {
         ErrorCollector mistakes = fields.where().mistakes();
         Optional<String> zone = fields.get(ZONE);
         Set<String> known = new LinkedHashSet<>();
@@ -213,7 +213,7 @@ final class DnsSchema {
         return name.equals(zone) || name.endsWith("." + zone);
     }
 
-    private static Set<RecordType> types(Fields fields, AddressSource address) {
+    private static Set<RecordType> types(DecodedMapping fields, AddressSource address) {
         Set<RecordType> types = EnumSet.noneOf(RecordType.class);
         types.addAll(fields.list(TYPES));
         if (address instanceof AddressSource.Static written) {
@@ -231,12 +231,12 @@ final class DnsSchema {
         return types;
     }
 
-    private static Optional<DnsSettings.Provider> provider(Fields fields) {
+    private static Optional<DnsSettings.Provider> provider(DecodedMapping fields) {
         return fields.get(PROVIDER)
                 .flatMap(word -> word.equals(CLOUDFLARE) ? Optional.of(cloudflare(fields)) : rfc2136(fields));
     }
 
-    private static DnsSettings.Provider cloudflare(Fields fields) {
+    private static DnsSettings.Provider cloudflare(DecodedMapping fields) {
         if (fields.value(PROXIED) && fields.has(TTL)) {
             fields.error("'ttl' has no effect with 'proxied: true', because Cloudflare sets the TTL; remove 'ttl' or 'proxied'");
         }
@@ -247,7 +247,7 @@ final class DnsSchema {
                 fields.where().file().resolve(Path.of("secrets.env")));
     }
 
-    private static Optional<DnsSettings.Provider> rfc2136(Fields fields) {
+    private static Optional<DnsSettings.Provider> rfc2136(DecodedMapping fields) {
         for (Key<?> needed : List.of(SERVER, ZONE)) {
             if (!fields.has(needed)) {
                 fields.error("'" + needed.name() + "' is missing, expected "
@@ -259,7 +259,7 @@ final class DnsSchema {
     }
 
     /** Reports keys that belong to the other DNS provider, which would otherwise be ignored silently. */
-    private static void refuseOfOthers(Fields fields) {
+    private static void refuseOfOthers(DecodedMapping fields) {
         String provider = fields.get(PROVIDER).orElse("");
         List<Key<?>> others =
                 switch (provider) {

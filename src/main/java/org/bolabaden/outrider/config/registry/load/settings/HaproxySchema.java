@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
-import org.bolabaden.outrider.config.registry.load.services.AccessSchema;
+import org.bolabaden.outrider.config.registry.load.services.AccessControlSchema;
 import org.bolabaden.outrider.config.registry.load.services.SiteSchema;
-import org.bolabaden.outrider.config.registry.settings.HaproxyAddress;
+import org.bolabaden.outrider.config.registry.settings.HaproxyAddressNormalizer;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Haproxy;
 import org.bolabaden.outrider.config.registry.settings.TcpBindAddresses;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.OneOrListSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
@@ -26,7 +26,7 @@ public final class HaproxySchema {
     private static final Schema<String> SOCKET_FORM = ScalarSchema.text(
                     "a socket",
                     "the path of a UNIX socket, or host:port",
-                    text -> Optional.of(HaproxyAddress.socket(text)).filter(HaproxySchema::isSocket),
+                    text -> Optional.of(HaproxyAddressNormalizer.socket(text)).filter(HaproxySchema::isSocket),
                     schema -> schema.put("minLength", 1).put("maxLength", 1024))
             .then((socket, where) -> Optional.of(
                     isPath(socket.value())
@@ -36,7 +36,7 @@ public final class HaproxySchema {
                     "a bind",
                     "an address to bind such as :80, 10.8.0.1:80 or [::]:80",
                     "(ipv[46]@|tcp[46]?@)?(\\*|::|\\[[0-9A-Fa-f:.]{2,45}\\]|[A-Za-z0-9_.-]{1,253})?:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5])")
-            .map(HaproxyAddress::bind);
+            .map(HaproxyAddressNormalizer::bind);
 
     private static final Key<String> SOCKET =
             Key.optional("socket", SOCKET_FORM, "HAProxy's runtime socket. Without it Outrider manages no HAProxy.");
@@ -87,11 +87,11 @@ public final class HaproxySchema {
 
     private static final Key<List<String>> TRUSTED_PROXIES = Key.optional(
             "trusted_proxies",
-            new ListSchema<>(AccessSchema.ADDRESS, 0, "a list of addresses such as [10.8.0.0/24], or []"),
+            new ListSchema<>(AccessControlSchema.ADDRESS, 0, "a list of addresses such as [10.8.0.0/24], or []"),
             "The proxies in front of builtin:haproxy-http, or [] for none. HAProxy replaces the X-Forwarded-For and"
                     + " X-Real-Ip of all other clients. Default: it passes on what every client sends.");
 
-    static final Schema<Haproxy> FORM = MappingSchema.of(
+    static final Schema<Haproxy> FORM = FixedKeyMappingSchema.of(
             "a mapping such as {socket: /run/haproxy/admin.sock}",
             List.of(
                     SOCKET,

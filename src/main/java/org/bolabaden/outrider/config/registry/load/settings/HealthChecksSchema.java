@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.HealthChecks;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
@@ -77,7 +77,7 @@ final class HealthChecksSchema {
                     "Passive health checks and outlier detection: check a backend at once when HAProxy counts errors, and eject a backend that fails requests while another copy does not.")
             .byDefault(STANDARD.passive(), "on");
 
-    static final Schema<HealthChecks> FORM = MappingSchema.of(
+    static final Schema<HealthChecks> FORM = FixedKeyMappingSchema.of(
             "a mapping such as {interval: 2s, timeout: 500ms}",
             Stream.of(
                             List.of(
@@ -89,9 +89,9 @@ final class HealthChecksSchema {
                                     JITTER,
                                     MAX_CONCURRENT,
                                     PASSIVE),
-                            HealthRulesSchema.KEYS,
-                            PoolRulesSchema.KEYS,
-                            List.of(FrontDoorSchema.KEY))
+                            BackendHealthRulesSchema.KEYS,
+                            LoadBalancingRulesSchema.KEYS,
+                            List.of(SiteProbeSettingsSchema.KEY))
                     .<Key<?>>flatMap(List::stream)
                     .toList(),
             fields -> new HealthChecks(
@@ -102,9 +102,9 @@ final class HealthChecksSchema {
                     fields.value(JITTER),
                     fields.value(MAX_CONCURRENT),
                     fields.value(PASSIVE),
-                    HealthRulesSchema.build(fields),
-                    PoolRulesSchema.build(fields),
-                    fields.value(FrontDoorSchema.KEY)));
+                    BackendHealthRulesSchema.build(fields),
+                    LoadBalancingRulesSchema.build(fields),
+                    fields.value(SiteProbeSettingsSchema.KEY)));
 
     private HealthChecksSchema() {}
 

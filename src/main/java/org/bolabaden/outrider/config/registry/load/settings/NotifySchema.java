@@ -15,11 +15,11 @@ import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Sele
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Target;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
-import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
 import org.bolabaden.outrider.support.observe.AlarmType;
@@ -98,7 +98,7 @@ final class NotifySchema {
             "The maximum number of messages per hour; further ones are combined into one. Alerts for a site or node"
                     + " that is down are exempt.");
 
-    private static final MappingSchema<Located<NotificationReceiver>> RECEIVER = MappingSchema.checked(
+    private static final FixedKeyMappingSchema<Located<NotificationReceiver>> RECEIVER = FixedKeyMappingSchema.checked(
                     "a mapping such as {ntfy: {url: \"https://ntfy.sh/TOPIC\"}}",
                     Stream.of(
                                     List.of(NAME),
@@ -126,14 +126,14 @@ final class NotifySchema {
         return Key.optional(service.word(), NotifyTargetSchemas.of(service), what);
     }
 
-    private static Pace usualPace(Fields fields) {
+    private static Pace usualPace(DecodedMapping fields) {
         if (fields.has(ALERTMANAGER)) {
             return Pace.ALERTMANAGER;
         }
         return fields.has(WEBHOOK) ? Pace.WEBHOOK : Pace.DEFAULT;
     }
 
-    private static Optional<Located<NotificationReceiver>> build(Fields fields) {
+    private static Optional<Located<NotificationReceiver>> build(DecodedMapping fields) {
         Selection selection = new Selection(
                 fields.value(MIN_LEVEL), Set.copyOf(fields.list(EVENTS)), Set.copyOf(fields.list(SERVICES)));
         Pace usual = usualPace(fields);

@@ -21,10 +21,10 @@ import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Slac
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Target;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Token;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Webhook;
-import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
@@ -115,12 +115,12 @@ final class NotifyTargetSchemas {
             ScalarSchemas.matching("the ID of a room", "one such as \"!abc:example.org\", in quotes", "![!-~]{1,254}"),
             "The room's ID. The user must have joined it.");
 
-    static final Schema<Target> WEBHOOK = MappingSchema.checked(
+    static final Schema<Target> WEBHOOK = FixedKeyMappingSchema.checked(
                     "a mapping with url or url_file",
                     List.of(URL, URL_FILE, TOKEN_FILE, TOKEN_HEADER, SIGNATURE_FILE),
                     NotifyTargetSchemas::webhook)
             .eitherOf(ONE_URL);
-    static final Schema<Target> NTFY = MappingSchema.<Target>checked(
+    static final Schema<Target> NTFY = FixedKeyMappingSchema.<Target>checked(
                     "a mapping such as {url: \"https://ntfy.sh/TOPIC\"}",
                     List.of(URL, URL_FILE, PRIORITY, TAGS, TOKEN_FILE),
                     fields -> address(fields)
@@ -128,7 +128,7 @@ final class NotifyTargetSchemas {
             .eitherOf(ONE_URL);
     static final Schema<Target> DISCORD = channel(Discord::new);
     static final Schema<Target> SLACK = channel(Slack::new);
-    static final Schema<Target> EMAIL = MappingSchema.of(
+    static final Schema<Target> EMAIL = FixedKeyMappingSchema.of(
             "a mapping such as {server: \"mail.example.org:587\", from: outrider@example.org, to: [ops@example.org]}",
             List.of(SERVER, TLS, USER, PASSWORD_FILE, FROM, TO),
             NotifyTargetSchemas::email);
@@ -138,7 +138,7 @@ final class NotifyTargetSchemas {
     static Schema<Target> of(NotificationReceiver.Messenger service) {
         return switch (service) {
             case TELEGRAM ->
-                MappingSchema.of(
+                FixedKeyMappingSchema.of(
                         "a mapping with token_file and chat",
                         List.of(URL, OWN_TOKEN, CHAT),
                         fields -> new NotificationReceiver.Channel(
@@ -156,7 +156,7 @@ final class NotifyTargetSchemas {
 
     private static Schema<Target> server(
             NotificationReceiver.Messenger service, Key<Path> token, List<Key<String>> room) {
-        return MappingSchema.<Target>checked(
+        return FixedKeyMappingSchema.<Target>checked(
                         "a mapping with url and token_file",
                         Stream.<Key<?>>concat(Stream.of(URL, URL_FILE, token), room.stream())
                                 .toList(),
@@ -171,20 +171,20 @@ final class NotifyTargetSchemas {
     }
 
     private static Schema<Target> channel(Function<Address, Target> at) {
-        return MappingSchema.checked(
+        return FixedKeyMappingSchema.checked(
                         "a mapping with url or url_file",
                         List.of(URL, URL_FILE),
                         fields -> address(fields).map(at))
                 .eitherOf(ONE_URL);
     }
 
-    private static Optional<Address> address(Fields fields) {
+    private static Optional<Address> address(DecodedMapping fields) {
         return fields.get(URL)
                 .<Address>map(Address.Written::new)
                 .or(() -> fields.get(URL_FILE).map(Address.InFile::new));
     }
 
-    private static Optional<Target> webhook(Fields fields) {
+    private static Optional<Target> webhook(DecodedMapping fields) {
         Optional<Token> token = fields.get(TOKEN_FILE).map(file -> new Token(fields.get(TOKEN_HEADER), file));
         if (fields.has(TOKEN_HEADER) && !fields.has(TOKEN_FILE)) {
             fields.error("'token_file' is missing, expected the file with the token to send in that header");
@@ -192,7 +192,7 @@ final class NotifyTargetSchemas {
         return address(fields).map(url -> new Webhook(url, token, fields.get(SIGNATURE_FILE)));
     }
 
-    private static Target email(Fields fields) {
+    private static Target email(DecodedMapping fields) {
         if (fields.has(USER) != fields.has(PASSWORD_FILE)) {
             fields.error("'" + (fields.has(USER) ? PASSWORD_FILE.name() : USER.name())
                     + "' is missing, expected user and password_file together");

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings.Otlp;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Otlp.Signal;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 
 /** Describes {@code otlp:}. */
@@ -30,7 +30,7 @@ final class OtlpSchema {
     private static final Key<Path> HEADERS =
             FilePathSchemas.key("headers_file", "File with one header a line, such as \"Authorization: Bearer …\".");
 
-    static final Schema<Otlp> FORM = MappingSchema.of(
+    static final Schema<Otlp> FORM = FixedKeyMappingSchema.of(
             "a mapping such as {endpoint: \"http://127.0.0.1:4318\"}",
             List.of(ENDPOINT, SIGNALS, INTERVAL, HEADERS),
             fields -> new Otlp(

@@ -4,23 +4,23 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.load.checks.CheckTlsSchema;
+import org.bolabaden.outrider.config.registry.load.checks.TlsOptionsSchema;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.common.UrlSchemas;
-import org.bolabaden.outrider.config.registry.settings.PeerStore;
+import org.bolabaden.outrider.config.registry.settings.SharedStoreSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.secret.LoginCredentials;
 
 /** Describes {@code peers.redis} and {@code peers.etcd}. */
 public final class PeerStoreSchema {
-    public static final PeerStore.Redis REDIS_DEFAULT = new PeerStore.Redis(
+    public static final SharedStoreSettings.Redis REDIS_DEFAULT = new SharedStoreSettings.Redis(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
@@ -28,7 +28,7 @@ public final class PeerStoreSchema {
             Optional.empty(),
             false,
             "outrider:");
-    static final PeerStore.Etcd ETCD_DEFAULT = new PeerStore.Etcd(
+    static final SharedStoreSettings.Etcd ETCD_DEFAULT = new SharedStoreSettings.Etcd(
             List.of(URI.create("http://127.0.0.1:2379")),
             Optional.empty(),
             Optional.empty(),
@@ -71,45 +71,45 @@ public final class PeerStoreSchema {
     private static final Key<String> ETCD_PREFIX =
             Key.optional("prefix", PREFIX_FORM, ETCD_DEFAULT.prefix(), "The prefix of all keys.");
 
-    static final Key<PeerStore.Redis> REDIS = Key.optional(
+    static final Key<SharedStoreSettings.Redis> REDIS = Key.optional(
             "redis",
-            MappingSchema.of(
+            FixedKeyMappingSchema.of(
                     "a mapping such as {service: redis-main}",
                     List.of(SERVICE, ADDRESS, USER, PASSWORD, CA, CERTIFICATE, KEY, TLS, REDIS_PREFIX),
                     PeerStoreSchema::redis),
             "The Redis connection for `via: redis`.");
-    static final Key<PeerStore.Etcd> ETCD = Key.optional(
+    static final Key<SharedStoreSettings.Etcd> ETCD = Key.optional(
             "etcd",
-            MappingSchema.of(
+            FixedKeyMappingSchema.of(
                     "a mapping such as {endpoints: [\"http://10.8.0.1:2379\"]}",
                     List.of(ENDPOINTS, USER, PASSWORD, CA, CERTIFICATE, KEY, ETCD_PREFIX),
-                    fields -> new PeerStore.Etcd(
+                    fields -> new SharedStoreSettings.Etcd(
                             fields.get(ENDPOINTS)
                                     .filter(list -> !list.isEmpty())
                                     .orElse(ETCD_DEFAULT.endpoints()),
                             login(fields),
                             fields.get(CA),
-                            CheckTlsSchema.credentials(fields, CERTIFICATE, KEY),
+                            TlsOptionsSchema.credentials(fields, CERTIFICATE, KEY),
                             fields.value(ETCD_PREFIX))),
             "The etcd connection for `via: etcd`.");
 
     private PeerStoreSchema() {}
 
-    private static PeerStore.Redis redis(Fields fields) {
+    private static SharedStoreSettings.Redis redis(DecodedMapping fields) {
         if (fields.has(SERVICE) && fields.has(ADDRESS)) {
             fields.error("has both 'service' and 'address', expected one of them");
         }
-        return new PeerStore.Redis(
+        return new SharedStoreSettings.Redis(
                 fields.get(SERVICE),
                 fields.get(ADDRESS),
                 login(fields),
                 fields.get(CA),
-                CheckTlsSchema.credentials(fields, CERTIFICATE, KEY),
+                TlsOptionsSchema.credentials(fields, CERTIFICATE, KEY),
                 fields.value(TLS) || fields.has(CA) || fields.has(CERTIFICATE),
                 fields.value(REDIS_PREFIX));
     }
 
-    private static Optional<LoginCredentials> login(Fields fields) {
+    private static Optional<LoginCredentials> login(DecodedMapping fields) {
         if (fields.has(USER) && !fields.has(PASSWORD)) {
             fields.error("a user without a password, expected password_file beside it");
         }

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.load.checks.CheckTlsSchema;
+import org.bolabaden.outrider.config.registry.load.checks.TlsOptionsSchema;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.services.BackendSchema;
@@ -13,10 +13,10 @@ import org.bolabaden.outrider.config.registry.load.services.RegistryAssembler;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Peer;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Peers;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 
 /** Describes {@code peers:}. */
@@ -26,7 +26,7 @@ final class PeersSchema {
     private static final Key<List<Peer>> LIST = Key.optional(
             "list",
             new ListSchema<>(
-                            MappingSchema.of(
+                            FixedKeyMappingSchema.of(
                                     "a mapping such as {node: node2, url: \"http://10.8.0.2:9180\"}",
                                     List.of(NODE, URL),
                                     fields -> new Peer(new NodeName(fields.value(NODE)), fields.value(URL))),
@@ -71,7 +71,7 @@ final class PeersSchema {
             "key_file",
             "PEM file with the private key (PKCS#8 or PKCS#1, not encrypted). Default: the certificate's file.");
 
-    static final Schema<Peers> FORM = MappingSchema.of(
+    static final Schema<Peers> FORM = FixedKeyMappingSchema.of(
             "a mapping such as {token_file: /run/secrets/outrider-peers}",
             List.of(
                     LIST,
@@ -94,7 +94,7 @@ final class PeersSchema {
 
     private PeersSchema() {}
 
-    private static Peers build(Fields fields) {
+    private static Peers build(DecodedMapping fields) {
         Via via = fields.value(VIA);
         refuseUnless(via == Via.REDIS, PeerStoreSchema.REDIS, fields);
         refuseUnless(via == Via.ETCD, PeerStoreSchema.ETCD, fields);
@@ -103,7 +103,7 @@ final class PeersSchema {
                 fields.value(INTERVAL),
                 fields.get(TOKEN),
                 fields.get(CA),
-                CheckTlsSchema.credentials(fields, CERTIFICATE, KEY),
+                TlsOptionsSchema.credentials(fields, CERTIFICATE, KEY),
                 switch (via) {
                     case HTTP -> Optional.empty();
                     case REDIS -> Optional.of(fields.get(PeerStoreSchema.REDIS).orElse(PeerStoreSchema.REDIS_DEFAULT));
@@ -112,7 +112,7 @@ final class PeersSchema {
                 fields.value(OBSERVERS));
     }
 
-    private static void refuseUnless(boolean used, Key<?> key, Fields fields) {
+    private static void refuseUnless(boolean used, Key<?> key, DecodedMapping fields) {
         if (!used && fields.has(key)) {
             fields.error("'" + key.name() + "' is not used, expected 'via: " + key.name() + "' beside it");
         }

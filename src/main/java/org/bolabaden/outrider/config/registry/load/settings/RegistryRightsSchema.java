@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
-import org.bolabaden.outrider.config.registry.settings.RegistryRights;
-import org.bolabaden.outrider.config.registry.yaml.EitherSchema;
+import org.bolabaden.outrider.config.registry.settings.ServicesYamlPermissions;
+import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ErrorHints;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 
@@ -33,17 +33,17 @@ final class RegistryRightsSchema {
             "The directories from which services.yaml may name passwords, keys and certificates. Default: none.");
     private static final Key<Boolean> USE_LOOPBACK = ScalarSchemas.flag(
             "use_loopback", false, "Allow backends on this node's loopback, and at link-local addresses.");
-    private static final ScalarSchema<RegistryRights> IN_A_WORD = ScalarSchemas.word(
+    private static final ScalarSchema<ServicesYamlPermissions> IN_A_WORD = ScalarSchemas.word(
             "a permission level for services.yaml",
-            List.of(RegistryRights.NOTHING, RegistryRights.EVERYTHING),
-            rights -> rights.equals(RegistryRights.NOTHING) ? "nothing" : "everything");
+            List.of(ServicesYamlPermissions.NOTHING, ServicesYamlPermissions.EVERYTHING),
+            rights -> rights.equals(ServicesYamlPermissions.NOTHING) ? "nothing" : "everything");
 
-    static final Schema<RegistryRights> FORM = new EitherSchema<>(
+    static final Schema<ServicesYamlPermissions> FORM = new ScalarOrMappingSchema<>(
             IN_A_WORD,
-            MappingSchema.of(
+            FixedKeyMappingSchema.of(
                     "a mapping with run_commands, read_files_in or use_loopback",
                     List.of(RUN_COMMANDS, READ_FILES_IN, USE_LOOPBACK),
-                    fields -> new RegistryRights(
+                    fields -> new ServicesYamlPermissions(
                             fields.value(RUN_COMMANDS),
                             Optional.of(fields.list(READ_FILES_IN)),
                             fields.value(USE_LOOPBACK))));

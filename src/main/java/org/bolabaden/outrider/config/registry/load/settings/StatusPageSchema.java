@@ -5,7 +5,7 @@ import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.settings.StatusPageSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -21,7 +21,7 @@ final class StatusPageSchema {
     private static final Key<List<ServiceName>> SERVICES =
             Key.required("services", NotifySchema.SERVICE_NAMES, "The services that it shows.");
 
-    static final Schema<StatusPageSettings> FORM = MappingSchema.of(
+    static final Schema<StatusPageSettings> FORM = FixedKeyMappingSchema.of(
             "a mapping such as {listen: \"127.0.0.1:9182\", services: [www.example.org]}",
             List.of(LISTEN, TITLE, SERVICES),
             fields -> new StatusPageSettings(fields.value(LISTEN), fields.value(TITLE), fields.value(SERVICES)));

@@ -6,17 +6,17 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.services.BuiltinTemplateDetector;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.yaml.CommandSchema;
+import org.bolabaden.outrider.config.registry.yaml.ExecCommandSchema;
 import org.bolabaden.outrider.config.registry.yaml.ErrorHints;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 
 /** Describes an entry of {@code templates:}. */
 final class TemplateSchema {
     private static final List<String> BUILTINS = Template.BUILTINS;
-    private static final Schema<List<String>> COMMAND = CommandSchema.such("[\"systemctl\", \"reload\", \"haproxy\"]");
+    private static final Schema<List<String>> COMMAND = ExecCommandSchema.such("[\"systemctl\", \"reload\", \"haproxy\"]");
     private static final Key<String> INPUT = Key.required(
             "input",
             ScalarSchema.text(
@@ -41,7 +41,7 @@ final class TemplateSchema {
     private static final Key<List<String>> RELOAD =
             Key.optional("reload", COMMAND, "The command that makes the proxy read the new file, run without a shell.");
 
-    static final Schema<Template> FORM = MappingSchema.of(
+    static final Schema<Template> FORM = FixedKeyMappingSchema.of(
             "a mapping with input and output",
             List.of(INPUT, OUTPUT, VALIDATE, RELOAD),
             fields -> new Template(

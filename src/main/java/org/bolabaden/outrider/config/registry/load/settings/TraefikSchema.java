@@ -9,10 +9,10 @@ import org.bolabaden.outrider.config.registry.load.common.TraefikNameSchemas;
 import org.bolabaden.outrider.config.registry.load.common.UrlSchemas;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Traefik;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
-import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
@@ -69,14 +69,14 @@ final class TraefikSchema {
             new ListSchema<>(TraefikNameSchemas.MIDDLEWARE, 0, "a list of middlewares"),
             "Middlewares that each request to any service passes first: [auth@file].");
 
-    static final Schema<Traefik> FORM = MappingSchema.of(
+    static final Schema<Traefik> FORM = FixedKeyMappingSchema.of(
             "a mapping such as {http_entrypoint: web, https_entrypoint: websecure, cert_resolver: letsencrypt}",
             List.of(HTTP, HTTPS, RESOLVER, METRICS, API, PASSIVE, VERSION, MIDDLEWARES),
             TraefikSchema::build);
 
     private TraefikSchema() {}
 
-    private static Traefik build(Fields fields) {
+    private static Traefik build(DecodedMapping fields) {
         if (!fields.has(HTTPS)) {
             fields.error(RESOLVER, "there is no HTTPS without an entry point, expected https_entrypoint beside it");
         }

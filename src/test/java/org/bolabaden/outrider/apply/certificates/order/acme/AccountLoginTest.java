@@ -28,7 +28,7 @@ class AccountLoginTest {
 
                 assertThat(failure.remedy()).contains("certificates.external_account");
                 assertThat(failure.reason()).doesNotContain(wrong);
-                assertThat(AcmeFailures.isAccountClosed(failure)).isFalse();
+                assertThat(AcmeErrorTranslator.isAccountClosed(failure)).isFalse();
             }
 
             Files.writeString(key, Authority.EXTERNAL_KEY + "\n");

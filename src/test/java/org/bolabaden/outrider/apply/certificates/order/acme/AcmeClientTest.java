@@ -38,7 +38,7 @@ class AcmeClientTest {
         try {
             URI directory = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/directory");
             AcmeClient authority = new AcmeClient(
-                    directory, Optional.empty(), "admin@example.org", OrderKeys.fresh(), Optional.empty());
+                    directory, Optional.empty(), "admin@example.org", AcmeKeyPairs.fresh(), Optional.empty());
             return catchThrowableOfType(
                     OrderException.class, () -> authority.order(OrderingFleet.SHOP, () -> "http-01", Optional.empty()));
         } finally {

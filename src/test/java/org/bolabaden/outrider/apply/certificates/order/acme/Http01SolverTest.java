@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetAddress;
 import java.util.List;
-import org.bolabaden.outrider.fleet.traefik.ChallengePath;
+import org.bolabaden.outrider.fleet.traefik.AcmeChallengeReachability;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,12 +19,12 @@ class Http01SolverTest {
             CERTAIN,  200, false, true
             """)
     void port80IsTakenOnlyWhereTheAuthorityIsLikelyToBeStopped(
-            ChallengePath.Barrier barrier, int status, boolean refused, boolean taken) {
+            AcmeChallengeReachability.Barrier barrier, int status, boolean refused, boolean taken) {
         InetAddress node = InetAddress.getLoopbackAddress();
         Http01SelfTestResult test = new Http01SelfTestResult(
                 "shop.example.org",
                 List.of(node),
-                status == 200 ? List.of() : List.of(new TokenFetcher.Miss(node, status, false)));
+                status == 200 ? List.of() : List.of(new Http01TokenFetcher.Miss(node, status, false)));
 
         assertThat(Http01Solver.needsPort(barrier, test, refused)).isEqualTo(taken);
     }

@@ -84,7 +84,7 @@ public final class PebbleServer implements AutoCloseable {
                 url(),
                 Optional.of(pki.authority()),
                 "admin@example.org",
-                OrderKeys.fresh(),
+                AcmeKeyPairs.fresh(),
                 Optional.of(new CertificateSettings.ExternalAccount("customer", keyFile)));
     }
 

@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.certificates.order.OrderInput;
+import org.bolabaden.outrider.apply.certificates.order.OrderPlannerInput;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.routing.names.RequestedName;
-import org.bolabaden.outrider.fleet.routing.names.RequestedNameTable;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.routing.names.RequestedHostPort;
+import org.bolabaden.outrider.fleet.routing.names.RequestedHostPortTable;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +32,7 @@ class RequiredCertificatesTest {
     @TempDir
     Path directory;
 
-    private RequestedNameTable table = RequestedNameTable.EMPTY;
+    private RequestedHostPortTable table = RequestedHostPortTable.EMPTY;
     private TraefikConfig traefik = TraefikConfig.EMPTY;
     private boolean dnsFails;
 
@@ -42,9 +42,9 @@ class RequiredCertificatesTest {
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
         NodeSettings settings = files.settings();
         Set<String> names =
-                ServedNames.of(new Configuration(settings, files.registry(settings), Instant.EPOCH), table, traefik);
+                HostNamesNeedingCertificates.of(new Configuration(settings, files.registry(settings), Instant.EPOCH), table, traefik);
         List<RequiredCertificate> wanted = RequiredCertificates.of(names, settings.node(), settings.dns(), true);
-        return new OrderInput(wanted, Map.of(), List.of(), List.of(), Map.of())
+        return new OrderPlannerInput(wanted, Map.of(), List.of(), List.of(), Map.of())
                 .needed(_ -> dnsFails, Instant.EPOCH).stream()
                         .map(set -> set.names()
                                 + set.unsignable()
@@ -114,7 +114,7 @@ class RequiredCertificatesTest {
 
     @Test
     void everyNameAtWhichThisNodesTraefikEndsTlsIsWanted() throws Exception {
-        traefik = FileAdapter.read("routers.yaml", """
+        traefik = FileConfigParser.read("routers.yaml", """
                 http:
                   routers:
                     resolved: {rule: 'Host(`resolved.example.net`)', service: app, tls: {certResolver: le}}
@@ -124,15 +124,15 @@ class RequiredCertificatesTest {
                     store: {rule: 'HostSNI(`store.example.net`)', service: app, tls: {}}
                     vault: {rule: 'HostSNI(`vault.example.net`)', service: app, tls: {passthrough: true}}
                 """);
-        table = new RequestedNameTable(List.of(
-                row("node1", "home", 443, RequestedName.Source.HTTP_ROUTER),
-                row("node1", "plain", 80, RequestedName.Source.HTTP_ROUTER),
-                row("node1", "resolved", 8443, RequestedName.Source.HTTP_ROUTER),
-                row("node1", "inner", 8443, RequestedName.Source.HTTP_ROUTER),
-                row("node1", "store", 6380, RequestedName.Source.TCP_ROUTER),
-                row("node1", "vault", 443, RequestedName.Source.TCP_ROUTER),
-                row("node1", "san", 443, RequestedName.Source.TLS_DOMAINS),
-                row("node2", "theirs", 443, RequestedName.Source.HTTP_ROUTER)));
+        table = new RequestedHostPortTable(List.of(
+                row("node1", "home", 443, RequestedHostPort.Source.HTTP_ROUTER),
+                row("node1", "plain", 80, RequestedHostPort.Source.HTTP_ROUTER),
+                row("node1", "resolved", 8443, RequestedHostPort.Source.HTTP_ROUTER),
+                row("node1", "inner", 8443, RequestedHostPort.Source.HTTP_ROUTER),
+                row("node1", "store", 6380, RequestedHostPort.Source.TCP_ROUTER),
+                row("node1", "vault", 443, RequestedHostPort.Source.TCP_ROUTER),
+                row("node1", "san", 443, RequestedHostPort.Source.TLS_DOMAINS),
+                row("node2", "theirs", 443, RequestedHostPort.Source.HTTP_ROUTER)));
 
         assertThat(wanted("", "http: {}"))
                 .containsExactly(
@@ -142,8 +142,8 @@ class RequiredCertificatesTest {
                         "store.example.net by HTTP");
     }
 
-    private static RequestedName row(String node, String router, int port, RequestedName.Source source) {
-        return new RequestedName(
+    private static RequestedHostPort row(String node, String router, int port, RequestedHostPort.Source source) {
+        return new RequestedHostPort(
                 router + ".example.net",
                 port,
                 source,

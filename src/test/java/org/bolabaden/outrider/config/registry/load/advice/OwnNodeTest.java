@@ -42,7 +42,7 @@ class OwnNodeTest {
 
     private List<String> advice(String node, String backends, String... nodes) throws ConfigurationException {
         ConfigurationFiles files = files(node, backends, nodes);
-        return NodeAdvice.of(files.read().settings(), files.registry());
+        return NodeNameWarnings.of(files.read().settings(), files.registry());
     }
 
     @Test

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
-import org.bolabaden.outrider.config.registry.settings.HealthRules;
-import org.bolabaden.outrider.config.registry.settings.HealthRules.FlapDamping;
-import org.bolabaden.outrider.config.registry.settings.HealthRules.IsolationGuard;
-import org.bolabaden.outrider.config.registry.settings.HealthRules.SlowPace;
+import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSettings;
+import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSettings.FlapDamping;
+import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSettings.IsolationGuard;
+import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSettings.SlowPace;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
-import org.bolabaden.outrider.config.registry.settings.PeerStore;
-import org.bolabaden.outrider.config.registry.settings.PoolRules;
+import org.bolabaden.outrider.config.registry.settings.SharedStoreSettings;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.Percent;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -105,14 +105,14 @@ class NodeSettingsLoadTest {
                 .with("watcher.yaml", "health_checks: {slow_start: 30s, panic: 30%, latency_weights: {floor: 40%}}");
 
         assertThat(files.read().settings().healthChecks().pool())
-                .isEqualTo(new PoolRules(
+                .isEqualTo(new LoadBalancingSettings(
                         Optional.of(Duration.ofSeconds(30)),
-                        Optional.of(new PoolRules.LatencyWeights(new Percent(40))),
+                        Optional.of(new LoadBalancingSettings.LatencyWeights(new Percent(40))),
                         Optional.of(new Percent(30)),
                         true));
-        assertThat(latencyWeights("on")).contains(PoolRules.LatencyWeights.DEFAULT);
-        assertThat(latencyWeights("true")).contains(PoolRules.LatencyWeights.DEFAULT);
-        assertThat(latencyWeights("{}")).contains(PoolRules.LatencyWeights.DEFAULT);
+        assertThat(latencyWeights("on")).contains(LoadBalancingSettings.LatencyWeights.DEFAULT);
+        assertThat(latencyWeights("true")).contains(LoadBalancingSettings.LatencyWeights.DEFAULT);
+        assertThat(latencyWeights("{}")).contains(LoadBalancingSettings.LatencyWeights.DEFAULT);
         assertThat(latencyWeights("off")).isEmpty();
         assertThat(new ConfigurationFiles(
                                 directory,
@@ -126,14 +126,14 @@ class NodeSettingsLoadTest {
                         .settings()
                         .healthChecks()
                         .pool())
-                .isEqualTo(new PoolRules(
+                .isEqualTo(new LoadBalancingSettings(
                         Optional.empty(),
-                        Optional.of(new PoolRules.LatencyWeights(new Percent(10))),
+                        Optional.of(new LoadBalancingSettings.LatencyWeights(new Percent(10))),
                         Optional.of(new Percent(55)),
                         true));
     }
 
-    private Optional<PoolRules.LatencyWeights> latencyWeights(String written) throws ConfigurationException {
+    private Optional<LoadBalancingSettings.LatencyWeights> latencyWeights(String written) throws ConfigurationException {
         return new ConfigurationFiles(directory)
                 .with("watcher.yaml", "health_checks: {latency_weights: " + written + "}")
                 .read()
@@ -310,11 +310,11 @@ class NodeSettingsLoadTest {
 
     @Test
     void theRulesOfJudgementAreOnUnlessTheyAreTurnedOff() throws ConfigurationException {
-        assertThat(judgement("node: a")).isEqualTo(HealthRules.DEFAULT);
+        assertThat(judgement("node: a")).isEqualTo(HealthCheckDampingSettings.DEFAULT);
         assertThat(judgement("health_checks: {slow_interval: off, flap: off, isolation: off}"))
-                .isEqualTo(new HealthRules(Optional.empty(), Optional.empty(), Optional.empty(), true));
+                .isEqualTo(new HealthCheckDampingSettings(Optional.empty(), Optional.empty(), Optional.empty(), true));
         assertThat(judgement("health_checks: {slow_after: 1m, flap: {reuse: 1000}, isolation: {witnesses: [gw:53]}}"))
-                .isEqualTo(new HealthRules(
+                .isEqualTo(new HealthCheckDampingSettings(
                         Optional.of(new SlowPace(Duration.ofSeconds(10), Duration.ofMinutes(1))),
                         Optional.of(new FlapDamping(Duration.ofSeconds(90), 2_400, 1_000, 4_000)),
                         Optional.of(new IsolationGuard(List.of(new Endpoint("gw", 53)))),
@@ -332,13 +332,13 @@ class NodeSettingsLoadTest {
                 .read()
                 .settings();
 
-        HealthRules rules = settings.healthChecks().judgement();
+        HealthCheckDampingSettings rules = settings.healthChecks().judgement();
         assertThat(rules.flap().orElseThrow().halfLife()).isEqualTo(Duration.ofMinutes(2));
         assertThat(rules.isolation()).isEmpty();
         assertThat(rules.slowPace()).isEmpty();
     }
 
-    private HealthRules judgement(String watcher) throws ConfigurationException {
+    private HealthCheckDampingSettings judgement(String watcher) throws ConfigurationException {
         return new ConfigurationFiles(directory)
                 .with("watcher.yaml", watcher)
                 .read()
@@ -361,7 +361,7 @@ class NodeSettingsLoadTest {
 
         assertThat(peers.observers()).isEqualTo(5);
         assertThat(peers.store())
-                .contains(new PeerStore.Etcd(
+                .contains(new SharedStoreSettings.Etcd(
                         List.of(URI.create("https://n1:2379"), URI.create("https://n2:2379")),
                         Optional.of(new LoginCredentials(Optional.of("outrider"), directory.resolve("word"))),
                         Optional.empty(),

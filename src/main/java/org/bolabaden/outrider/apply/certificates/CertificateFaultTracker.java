@@ -1,0 +1,50 @@
+package org.bolabaden.outrider.apply.certificates;
+
+import java.time.Instant;
+import java.util.List;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.FaultCauseProvider;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.FaultTracker;
+
+/**
+ * The current certificate faults of one thread. Each causes an event when it begins and when it ends, and appears in
+ * {@code status} while it lasts.
+ */
+public final class CertificateFaultTracker implements FaultCauseProvider {
+    private final EventSink events;
+    private final FaultTracker<String> subjects = new FaultTracker<>();
+    private volatile List<CertificateFault> present = List.of();
+
+    public CertificateFaultTracker(EventSink events) {
+        this.events = events;
+    }
+
+    /** Replaces the list of current faults, and emits events for those that began or ended. */
+    public void set(List<CertificateFault> now) {
+        present = List.copyOf(now);
+        FaultTracker.Changes<String> changes =
+                subjects.update(now.stream().map(CertificateFault::subject).toList());
+        now.stream()
+                .filter(fault -> changes.begun().contains(fault.subject()))
+                .forEach(begun -> events.emit(Event.warn("certificate_trouble")
+                        .reason(begun.subject() + ": " + begun.why() + ". " + begun.next())));
+        changes.ended()
+                .forEach(subject ->
+                        events.emit(Event.info("certificate_trouble_ended").reason(subject + ": the certificate problem is resolved")));
+    }
+
+    public List<CertificateFault> present() {
+        return present;
+    }
+
+    @Override
+    public List<Cause> causes(Instant now) {
+        return present.stream()
+                .map(one -> Cause.ofConfiguration(
+                        CauseKind.CERTIFICATE, one.subject(), one.title(), one.why(), one.next(), now))
+                .toList();
+    }
+}

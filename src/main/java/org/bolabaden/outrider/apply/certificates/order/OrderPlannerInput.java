@@ -1,0 +1,92 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.certificates.CertificateRanking;
+import org.bolabaden.outrider.apply.certificates.order.acme.RenewalWindow;
+import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
+
+/**
+ * What a node knows when it decides which certificates to order, besides its own {@link NodeOrderReport}.
+ *
+ * @param wanted the certificates that this node's registry and discovery need
+ * @param held the certificates that this node holds
+ * @param heldByPeers the certificates of the peers that answer
+ * @param peers the reports of those peers that also order
+ * @param windows the renewal windows, by the certificate's fingerprint
+ */
+public record OrderPlannerInput(
+        List<RequiredCertificate> wanted,
+        Map<CertificateDomains, CertificateMetadata> held,
+        List<CertificateMetadata> heldByPeers,
+        List<NodeOrderReport> peers,
+        Map<String, RenewalWindow> windows) {
+
+    Optional<CertificateMetadata> heldFor(CertificateDomains names) {
+        return Optional.ofNullable(held.get(names));
+    }
+
+    /**
+     * Returns the wanted certificates, except those whose names are covered by another valid certificate or by a
+     * wildcard that this node or a peer will order.
+     *
+     * @param failing tells whether DNS-01 has failed for a wildcard, so that its names need certificates of their own
+     */
+    public List<RequiredCertificate> needed(Predicate<CertificateDomains> failing, Instant now) {
+        List<CertificateDomains> wildcards = wanted.stream()
+                .filter(set -> set.byDns() && set.canBeProven() && !failing.test(set.names()))
+                .map(RequiredCertificate::names)
+                .toList();
+        List<CertificateDomains> others = Stream.concat(held.values().stream(), heldByPeers.stream())
+                .filter(one -> CertificateRanking.isValid(one, now) && now.isBefore(RenewalTime.lastCall(one)))
+                .map(CertificateMetadata::names)
+                .distinct()
+                .toList();
+        return wanted.stream()
+                .filter(set -> !set.names().names().stream()
+                        .allMatch(name ->
+                                others.stream().anyMatch(other -> !other.equals(set.names()) && other.covers(name))))
+                .filter(set -> set.byDns()
+                        || (wildcards.stream()
+                                        .noneMatch(wildcard -> wildcard.covers(
+                                                set.names().names().getFirst()))
+                                && !isLeftToAPeer(set.names())))
+                .toList();
+    }
+
+    /**
+     * Returns whether this node can skip the certificate for a single host name, because a peer with {@code dns:}
+     * orders a wildcard that covers it.
+     */
+    private boolean isLeftToAPeer(CertificateDomains single) {
+        String name = single.names().getFirst();
+        return peers.stream()
+                .anyMatch(peer -> peer.able().stream()
+                        .anyMatch(set -> !set.equals(single)
+                                && set.covers(name)
+                                && !peer.stuck().containsKey(set)
+                                && peer.historyOf(set).refusal().isEmpty()));
+    }
+
+    /** Returns true if this node holds a valid certificate for the host. */
+    boolean isCovered(String host, Instant now) {
+        return held.values().stream()
+                .anyMatch(one ->
+                        CertificateRanking.isValid(one, now) && one.names().covers(host));
+    }
+
+    /** Returns true if a peer has a certificate that this node is about to fetch. */
+    boolean peerHasBetter(CertificateDomains names, Instant now) {
+        return heldByPeers.stream()
+                .filter(one -> one.names().equals(names) && !one.isExpired(now))
+                .anyMatch(one -> heldFor(names)
+                        .filter(own -> CertificateRanking.at(now).compare(own, one) >= 0)
+                        .isEmpty());
+    }
+}

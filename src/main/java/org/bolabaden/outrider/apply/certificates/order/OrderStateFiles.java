@@ -1,0 +1,114 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.util.List;
+import org.bolabaden.outrider.apply.certificates.order.acme.AcmeKeyPairs;
+import org.bolabaden.outrider.apply.dns.update.TxtRecordClient;
+import org.bolabaden.outrider.support.files.AtomicFile;
+import org.bolabaden.outrider.support.files.DurableDirectory;
+import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.files.MonitoredStateWriter;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.jspecify.annotations.Nullable;
+
+/** The files for ordering in the state directory: the key of this node's ACME account, its {@link NodeOrderReport}, and its TXT records. */
+final class OrderStateFiles {
+    private static final StateFile<OrderReportJson> ORDERS = StateFile.of(OrderReportJson.class, "orders");
+    private static final StateFile<ChallengeTxtRecordsJson> TEXTS =
+            StateFile.of(ChallengeTxtRecordsJson.class, "TXT records");
+
+    private final Path directory;
+    private final Path account;
+    private final Path orders;
+    private final Path texts;
+    private final EventSink events;
+    private final MonitoredStateWriter disk;
+    private @Nullable OrderReportJson saved;
+    // Only the ordering thread uses this field.
+    private @Nullable List<TxtRecordClient.Text> noted;
+
+    OrderStateFiles(Path stateDirectory, EventSink events) {
+        this.directory = stateDirectory.resolve("certificates").resolve("orders");
+        this.account = directory.resolve("account.pem");
+        this.orders = directory.resolve("orders.json");
+        this.texts = directory.resolve("texts.json");
+        this.events = events;
+        this.disk = new MonitoredStateWriter(
+                events, "after a restart, this node would forget its ACME account and its failed certificate requests");
+    }
+
+    /**
+     * Returns the saved account key, or else a new one. A new account only loses the next renewal's exemption from rate
+     * limits.
+     */
+    KeyPair account() {
+        try {
+            return AcmeKeyPairs.read(Files.readString(account, StandardCharsets.ISO_8859_1));
+        } catch (NoSuchFileException first) {
+            return newAccount();
+        } catch (IOException | GeneralSecurityException unusable) {
+            // The exception's message is left out, because it may quote part of the key.
+            events.emit(Event.warn("state_unreadable")
+                    .reason(account + " is not a valid key; this node creates a new account at the CA"));
+            return newAccount();
+        }
+    }
+
+    /** Makes a new account key, which replaces the saved one. */
+    KeyPair newAccount() {
+        KeyPair key = AcmeKeyPairs.fresh();
+        write(() -> AtomicFile.keep(account, AcmeKeyPairs.text(key).getBytes(StandardCharsets.UTF_8)));
+        return key;
+    }
+
+    /** Reads the order state that an earlier process saved for the same authority. */
+    NodeOrderReport read(NodeOrderReport empty) {
+        try {
+            return ORDERS.read(orders, OrderReportJson::toReport)
+                    .filter(report -> report.authority().equals(empty.authority()))
+                    .map(report -> empty.remembering(report.claim(), report.history()))
+                    .orElse(empty);
+        } catch (IOException damaged) {
+            events.emit(Event.warn("state_unreadable")
+                    .reason(orders + " is damaged; this node recovers the history of certificate requests from its peers"));
+            return empty;
+        }
+    }
+
+    /** Saves the report if it has changed. */
+    void save(NodeOrderReport report) {
+        OrderReportJson next = OrderReportJson.of(report);
+        if (!next.equals(saved) && write(() -> ORDERS.write(orders, next))) {
+            saved = next;
+        }
+    }
+
+    /** Returns the TXT records of challenges that this node may have in DNS. */
+    List<TxtRecordClient.Text> texts() {
+        if (noted == null) {
+            noted = TEXTS.readIfIntact(texts, ChallengeTxtRecordsJson::toTexts).orElse(List.of());
+        }
+        return noted;
+    }
+
+    void saveTexts(List<TxtRecordClient.Text> all) {
+        if (!all.equals(noted)) {
+            noted = all;
+            write(() -> TEXTS.write(texts, ChallengeTxtRecordsJson.of(all)));
+        }
+    }
+
+    private synchronized boolean write(MonitoredStateWriter.Writing writing) {
+        return disk.write(() -> {
+            DurableDirectory.makePrivate(directory);
+            writing.write();
+        });
+    }
+}

@@ -1,0 +1,47 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.support.time.Backoff;
+
+/**
+ * Remembers when this node repeats the self-test of a name that the authority has refused. The test costs no limit, and the authority is
+ * asked before its time only if the test sees something new. It does no I/O and is not thread-safe.
+ */
+final class SelfTestRetrySchedule {
+    private static final Backoff PAUSES = new Backoff(Duration.ofSeconds(15), Duration.ofMinutes(10));
+
+    private final Map<CertificateDomains, Next> next = new HashMap<>();
+
+    private record Next(Instant refused, int tests, Instant at) {}
+
+    Instant due(CertificateDomains names, FailedOrder refusal) {
+        return of(names, refusal).at();
+    }
+
+    /** Records a test that saw nothing new. */
+    void unchanged(CertificateDomains names, FailedOrder refusal, Instant now) {
+        int tests = of(names, refusal).tests() + 1;
+        next.put(names, new Next(refusal.at(), tests, now.plus(PAUSES.after(tests + 1))));
+    }
+
+    /** Makes the next test due at once. */
+    void hasten(CertificateDomains names, FailedOrder refusal) {
+        next.put(names, new Next(refusal.at(), of(names, refusal).tests(), refusal.at()));
+    }
+
+    void keepOnly(Set<CertificateDomains> names) {
+        next.keySet().retainAll(names);
+    }
+
+    private Next of(CertificateDomains names, FailedOrder refusal) {
+        Next known = next.get(names);
+        return known != null && known.refused().equals(refusal.at())
+                ? known
+                : new Next(refusal.at(), 0, refusal.at().plus(PAUSES.first()));
+    }
+}

@@ -1,0 +1,97 @@
+package org.bolabaden.outrider.apply.dns.update;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Keeps the names that a wildcard answers in DNS while a TXT record lies below them.
+ *
+ * <p>A record at {@code _acme-challenge.shop} makes {@code shop} exist, and {@code *} then no longer answers for it or for any name below
+ * it (RFC 4592). So {@code shop} and {@code *.shop} first become aliases of a name that {@code *} still answers. An alias gives all types
+ * of records and follows every change of the wildcard, so that it also does no harm if it is left behind.
+ *
+ * <p>Several orders may need the same aliases. Each adds a mark with its own value, and the order that removes the last mark removes the
+ * aliases in the same update.
+ */
+record WildcardPreservingCnames(DynamicUpdateClient zone) {
+    private static final String MARKS = "_outrider-order.";
+    private static final String MARK = "outrider order=";
+    private static final String TARGET = "outrider-wildcard.";
+    private static final int TTL = 10;
+
+    /** Adds the aliases that the text needs, from the top down. Call it before the text is added. */
+    void add(TxtRecordClient.Text text) throws IOException {
+        List<String> hidden = new ArrayList<>();
+        for (String name : above(text)) {
+            // The marks are read twice, because another node may add or remove its aliases between two queries.
+            if (marks(name).isEmpty()
+                    && !isAnsweredByWildcard(name)
+                    && marks(name).isEmpty()) {
+                break;
+            }
+            hidden.addFirst(name);
+        }
+        for (String name : hidden) {
+            String target =
+                    TARGET + hidden.getFirst().substring(hidden.getFirst().indexOf('.') + 1);
+            try {
+                zone.update(
+                        List.of(),
+                        List.of(
+                                WireRecord.alias(name, target, TTL),
+                                WireRecord.alias("*." + name, target, TTL),
+                                mark(name, text)));
+            } catch (IOException failed) {
+                throw new IOException(
+                        "the TXT record would hide " + name
+                                + " from the zone's wildcard, and a CNAME that prevents this cannot be added: "
+                                + failed.getMessage(),
+                        failed);
+            }
+        }
+    }
+
+    /** Removes the aliases that no other text needs, from the bottom up. Call it after the text is removed. */
+    void remove(TxtRecordClient.Text text) throws IOException {
+        for (String name : above(text)) {
+            WireRecord mark = mark(name, text);
+            List<WireRecord> all = List.of(
+                    mark.removed(),
+                    WireRecord.allRemoved(name, WireRecord.CNAME),
+                    WireRecord.allRemoved("*." + name, WireRecord.CNAME));
+            if (marks(name).contains(mark.text()) && !zone.update(List.of(mark.demanded()), all)) {
+                zone.update(List.of(), List.of(mark.removed()));
+            }
+        }
+    }
+
+    /** Returns the names between the text's and the zone's, the longest first. */
+    private List<String> above(TxtRecordClient.Text text) {
+        return CloudflareZone.above(text.name()).stream()
+                .skip(1)
+                .filter(name -> name.endsWith("." + zone.zone()))
+                .toList();
+    }
+
+    private static WireRecord mark(String name, TxtRecordClient.Text text) {
+        return WireRecord.text(MARKS + name, MARK + text.value(), TTL);
+    }
+
+    private List<String> marks(String name) throws IOException {
+        return zone.ask(MARKS + name, WireRecord.TXT).stream()
+                .map(WireRecord::text)
+                .filter(text -> text.startsWith(MARK))
+                .toList();
+    }
+
+    /** Only an update's prerequisite can tell a name's own records from those of a wildcard. */
+    private boolean isAnsweredByWildcard(String name) throws IOException {
+        for (int type : List.of(WireRecord.A, WireRecord.AAAA, WireRecord.MX)) {
+            if (!zone.answers(name, type).isEmpty()) {
+                return !zone.update(List.of(WireRecord.demanded(name, WireRecord.ANY)), List.of());
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,54 @@
+package org.bolabaden.outrider.apply.dns.update;
+
+import io.vertx.core.Vertx;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.apply.dns.DesiredRecord;
+import org.bolabaden.outrider.apply.dns.DnsStatus;
+import org.bolabaden.outrider.apply.dns.NodeNameConflictPlanner;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
+
+/** Computes the changes that would be made to the DNS zone now, without making them. */
+public final class ZoneChangePreview {
+    private ZoneChangePreview() {}
+
+    /**
+     * Finds the address, asks the proxies once, reads the zone and plans.
+     *
+     * @param node this node's name
+     * @param drained whether this node is drained
+     * @param deadEdge says why the sidecar takes its proxies for dead; asked only if their check has no URL
+     * @throws ZoneException when the zone cannot be read
+     * @throws InterruptedException when the thread is asked to stop
+     */
+    public static DnsStatus of(
+            DnsSettings settings,
+            String node,
+            boolean drained,
+            Supplier<Optional<String>> deadEdge,
+            Map<String, String> environment,
+            Vertx vertx)
+            throws ZoneException, InterruptedException {
+        VertxHttpClient web = DnsRecordsStage.caller(vertx);
+        DnsZoneClient zone = DnsZoneClient.of(settings, environment, web);
+        Map<RecordType, DesiredRecord> addresses = new PublicIpFinder(web).find(settings.address(), settings.types());
+        Optional<String> edge = settings.withdrawal().edge().isPresent()
+                ? LocalProxyHealthCheck.fault(settings.withdrawal().edge().get(), deadEdge, LocalProxyHealthCheck.web(vertx))
+                : Optional.empty();
+        DesiredRecordsInput situation = new DesiredRecordsInput(drained, edge, Map.of(), Set.of());
+        List<DnsStatus.OfSet> sets = ZoneReconciler.look(
+                zone,
+                settings.names(),
+                situation.wanted(node, settings, addresses),
+                (wanted, observed) ->
+                        new NodeNameConflictPlanner().plan(wanted, observed, Instant.now(), settings.interval()));
+        return new DnsStatus(
+                zone.toString(), sets, Optional.of(Instant.now()), Optional.empty(), Optional.empty(), edge);
+    }
+}

@@ -1,0 +1,163 @@
+package org.bolabaden.outrider.apply.haproxy.desired;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
+import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
+import org.bolabaden.outrider.support.files.DirectoryListing;
+import org.bolabaden.outrider.support.files.FileContent;
+
+/**
+ * Finds the running HAProxy's configuration files. It tries {@code haproxy.config} first, then the {@code -f} arguments
+ * of the worker if that process is visible from here, then the files that we write for HAProxy.
+ */
+public final class HaproxyConfigLocator {
+    private final Optional<Path> configured;
+    private final List<Path> outputs;
+    private final HaproxyArguments arguments;
+    private long worker;
+    private Instant started = Instant.EPOCH;
+
+    /**
+     * The configuration that was found.
+     *
+     * @param text the content of all files, in the order in which HAProxy reads them; empty if they cannot be read
+     * @param ours whether Outrider wrote all the files
+     * @param changed whether a user's file was changed after the worker read it
+     */
+    public record Found(String text, boolean ours, boolean changed) {
+        static final Found NOTHING = new Found("", false, false);
+    }
+
+    /**
+     * Creates the finder of HAProxy's files.
+     *
+     * @param configured the file or directory that the operator names
+     * @param outputs the files that we write for HAProxy
+     */
+    public HaproxyConfigLocator(Optional<Path> configured, List<Path> outputs) {
+        this(configured, outputs, new HaproxyArguments(Path.of("/proc")));
+    }
+
+    HaproxyConfigLocator(Optional<Path> configured, List<Path> outputs, HaproxyArguments arguments) {
+        this.configured = configured;
+        this.outputs = List.copyOf(outputs);
+        this.arguments = arguments;
+    }
+
+    /** Returns true if HAProxy's files may be rendered from templates rather than written by hand. */
+    public boolean isRendered() {
+        return !outputs.isEmpty();
+    }
+
+    /** Reads the worker's configuration files from disk. */
+    public Found read(WorkerInfo asked) {
+        if (asked.pid() != worker) {
+            worker = asked.pid();
+            started = Instant.now().minusSeconds(asked.uptimeSeconds());
+        }
+        return Stream.of(configured.map(List::of).orElse(List.of()), arguments.files(asked.pid()), outputs)
+                .filter(files -> !files.isEmpty())
+                .flatMap(files -> read(files).stream())
+                .findFirst()
+                .orElse(Found.NOTHING);
+    }
+
+    /** Finds what the user has written of the worker's configuration. */
+    public UserHaproxyConfig ofUser(WorkerInfo asked) {
+        Optional<List<Found>> others = Stream.of(
+                        configured.map(List::of).orElse(List.of()), arguments.files(asked.pid()))
+                .filter(files -> !files.isEmpty())
+                .flatMap(files -> besideOutputs(files).stream())
+                .findFirst();
+        Map<String, ConfiguredServers> backends = new HashMap<>();
+        boolean everything = !isRendered();
+        for (Found file : others.orElse(List.of())) {
+            if (file.ours()) {
+                everything = false;
+            } else {
+                backends.putAll(ConfiguredServers.byBackend(file.text()));
+            }
+        }
+        if (!backends.isEmpty()) {
+            // HAProxy may read a copy of what the user's own template renders, which has no header.
+            read(outputs)
+                    .ifPresent(rendered -> backends.keySet()
+                            .removeAll(
+                                    ConfiguredServers.byBackend(rendered.text()).keySet()));
+        }
+        return new UserHaproxyConfig(everything, backends);
+    }
+
+    /** Reads each file but those that we write; empty if one cannot be read. */
+    private Optional<List<Found>> besideOutputs(List<Path> named) {
+        try {
+            List<Found> found = new ArrayList<>();
+            for (Path file : files(named)) {
+                if (!isOutput(file)) {
+                    found.add(read(List.of(file)).orElseThrow(IOException::new));
+                }
+            }
+            return Optional.of(found);
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    private boolean isOutput(Path file) throws IOException {
+        for (Path output : outputs) {
+            if (output.equals(file) || (Files.exists(output) && Files.isSameFile(output, file))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Reads all the files, or returns empty if one cannot be read, since its content may matter. */
+    private Optional<Found> read(List<Path> named) {
+        try {
+            StringBuilder text = new StringBuilder();
+            boolean ours = true;
+            boolean changed = false;
+            for (Path file : files(named)) {
+                String one = new String(FileContent.of(file).bytes(), StandardCharsets.ISO_8859_1);
+                text.append(one).append('\n');
+                if (!RenderedConfigCheck.isOurs(one) && !outputs.contains(file)) {
+                    ours = false;
+                    // The change time is used, because a file that was moved here keeps its older modification time.
+                    changed |= ((FileTime) Files.getAttribute(file, "unix:ctime"))
+                            .toInstant()
+                            .isAfter(started);
+                }
+            }
+            return Optional.of(new Found(text.toString(), ours, changed));
+        } catch (IOException | UnsupportedOperationException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /** Expands each directory as HAProxy does: to its {@code .cfg} files, sorted by name. */
+    private static List<Path> files(List<Path> named) throws IOException {
+        List<Path> files = new ArrayList<>();
+        for (Path path : named) {
+            if (Files.isDirectory(path)) {
+                DirectoryListing.of(path).stream()
+                        .filter(file -> file.getFileName().toString().matches("[^.].*\\.cfg"))
+                        .forEach(files::add);
+            } else {
+                files.add(path);
+            }
+        }
+        return files;
+    }
+}

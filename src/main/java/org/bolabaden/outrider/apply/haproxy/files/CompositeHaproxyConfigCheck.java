@@ -1,0 +1,50 @@
+package org.bolabaden.outrider.apply.haproxy.files;
+
+import java.time.Instant;
+import java.util.List;
+import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
+import org.bolabaden.outrider.apply.render.check.PreviousOutput;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.FaultCauseProvider;
+
+/**
+ * Combines the checks of HAProxy's files, and completes the template model with the user's earlier settings and this
+ * machine's usable ports.
+ *
+ * @param judges the checks, in order. The first that finds a problem ends the run, since an invalid file is not worth a
+ *     trial bind.
+ * @param surroundings supplies what our templates take from the machine and from the previous file
+ */
+public record CompositeHaproxyConfigCheck(List<RenderedConfigCheck> judges, HostTemplateContext surroundings)
+        implements RenderedConfigCheck, FaultCauseProvider {
+    @Override
+    public List<Cause> causes(Instant now) {
+        return surroundings.causes(now);
+    }
+
+    @Override
+    public List<String> problems(List<CandidateConfigFile> candidates) {
+        return judges.stream()
+                .map(judge -> judge.problems(candidates))
+                .filter(problems -> !problems.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    @Override
+    public List<String> lost(String before, String after) {
+        return HandWrittenConfigSections.lost(before, after);
+    }
+
+    @Override
+    public TemplateModel complete(TemplateModel model, PreviousOutput earlier) {
+        return surroundings.complete(model, earlier);
+    }
+
+    @Override
+    public boolean sameButForUsersPart(String written, String file) {
+        return PreservedUserSettings.sameOutside(written, file);
+    }
+}

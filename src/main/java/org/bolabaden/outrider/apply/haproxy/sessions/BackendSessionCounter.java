@@ -1,0 +1,58 @@
+package org.bolabaden.outrider.apply.haproxy.sessions;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+
+/**
+ * Counts on demand the sessions that backends have in HAProxy, including the workers that a reload left behind.
+ *
+ * @param socket the current worker's runtime API
+ * @param master knows the old workers; if empty, their sessions are not counted
+ * @param applier knows which backend each of HAProxy's servers stands for
+ */
+public record BackendSessionCounter(RuntimeSocket socket, Optional<MasterSocket> master, RuntimeApplier applier) {
+    /**
+     * The load of one backend's server.
+     *
+     * @param sessions the sessions that are open now, in all workers
+     * @param serving whether the server can get new sessions
+     */
+    public record Busy(long sessions, boolean serving) {
+        /** Combines two counts of one backend. They are not added, since both may include the same session. */
+        public Busy orMore(Busy other) {
+            return new Busy(Math.max(sessions, other.sessions), serving || other.serving);
+        }
+    }
+
+    /**
+     * Asks HAProxy for the load of these backends. A backend without a server in HAProxy is left out.
+     *
+     * @throws IOException when the present worker, the master or an old worker does not answer in time
+     */
+    public Map<BackendId, Busy> read(Set<BackendId> backends) throws IOException {
+        Map<BackendId, ServerRef> bound = applier.reading()
+                .statistics()
+                .map(last -> last.binding().servers())
+                .orElse(Map.of());
+        Map<ServerRef, BackendId> wanted = new HashMap<>();
+        backends.stream().filter(bound::containsKey).forEach(backend -> wanted.put(bound.get(backend), backend));
+        ActualState actual = ActualState.read(socket, wanted.keySet());
+        Map<ServerRef, Long> left = master.isPresent()
+                ? new OldWorkerClient(master.get()).count(actual.worker().pid())
+                : Map.of();
+        Map<BackendId, Busy> busy = new HashMap<>();
+        wanted.forEach((ref, backend) -> actual.server(ref)
+                .ifPresent(server -> busy.put(
+                        backend, new Busy(actual.sessions(ref) + left.getOrDefault(ref, 0L), server.serving()))));
+        return busy;
+    }
+}

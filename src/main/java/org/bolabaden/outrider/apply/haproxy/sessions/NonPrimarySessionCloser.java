@@ -1,0 +1,253 @@
+package org.bolabaden.outrider.apply.haproxy.sessions;
+
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.CurrentWorkerSessions;
+import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
+import org.bolabaden.outrider.apply.haproxy.sync.PrimarySwitchDetector;
+import org.bolabaden.outrider.apply.haproxy.sync.SinglePrimaryListener;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.sentinel.decision.Failover;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Cuts the sessions to all servers of a single-primary pool but the offered one, in the current worker and in old
+ * workers. It runs on its own thread, and looks often after a switch or a reload, then every few seconds. Without such
+ * a pool its thread only runs the {@link OldWorkerSweep}.
+ *
+ * <p>The applier shuts a server's sessions in the same line that takes the server out; this class handles the sessions
+ * that the applier cannot reach or that end late. Stopping it changes nothing in HAProxy.
+ */
+public final class NonPrimarySessionCloser implements SinglePrimaryListener, Stage {
+    // The thread counts as stuck if one round takes longer. A round waits a second for each old HAProxy worker that
+    // does not answer.
+    private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
+    private static final long LONGEST_REST = Duration.ofSeconds(30).toNanos();
+    private static final Duration LAST_EXCHANGE = Duration.ofSeconds(3);
+    private static final String NO_SERVER = "none";
+
+    private final CurrentWorkerSessions current;
+    private final OldWorkerSessionCloser old;
+    private final Optional<OldWorkerSweep> sweep;
+    private final EventSink events;
+    private final PrimarySwitchListener listener;
+    private final Clock clock;
+    private final Ticker ticks;
+    private final PeriodicWorker worker;
+    private final Object lock = new Object();
+    private final SessionShutdownSchedule schedule = new SessionShutdownSchedule();
+    // The changes of primary that are not reported yet, at most one for each service. Guarded by the lock.
+    private final Map<ServiceName, Untold> unreported = new LinkedHashMap<>();
+
+    /** A change of primary in HAProxy, whose report waits until the sessions in old workers have been closed. */
+    private record Untold(PrimarySwitchDetector.Switch move, long since) {}
+
+    /**
+     * Creates the session cutter; {@link #start()} begins the work.
+     *
+     * @param socket the current worker's runtime API
+     * @param master the master socket; without it old workers cannot be reached, which is reported when it matters
+     * @param sweep empty if the life of old workers is up to a file of the user's
+     * @param listener is called on the cutter's thread
+     */
+    public NonPrimarySessionCloser(
+            RuntimeSocket socket,
+            Optional<MasterSocket> master,
+            Optional<OldWorkerSweep> sweep,
+            EventSink events,
+            PrimarySwitchListener listener,
+            Clock clock,
+            Ticker ticks) {
+        this.ticks = ticks;
+        this.current = new CurrentWorkerSessions(socket);
+        this.old = new OldWorkerSessionCloser(master, events, ticks);
+        this.sweep = sweep;
+        this.events = events;
+        this.listener = listener;
+        this.clock = clock;
+        this.worker = new PeriodicWorker(
+                "haproxy-sessions",
+                LONGEST_TURN,
+                SessionShutdownSchedule.SWEEP,
+                LAST_EXCHANGE,
+                () -> Duration.ofNanos(turn()),
+                bug -> events.emit(Event.error("haproxy_cuts_fault").reason(bug.toString())));
+    }
+
+    @Override
+    public void wanted(SinglePrimaryBackends pools) {
+        synchronized (lock) {
+            if (pools.equals(schedule.pools())) {
+                return;
+            }
+            schedule.want(pools, ticks.nanos());
+        }
+        worker.wake();
+    }
+
+    @Override
+    public void switched(PrimarySwitchDetector.Switch move, Map<ServerRef, Integer> sessions) {
+        synchronized (lock) {
+            long now = ticks.nanos();
+            move.left().forEach(server -> schedule.left(server, sessions.getOrDefault(server, 0), move.news(), now));
+            if (move.news()) {
+                unreported.put(move.service(), new Untold(move, now));
+                schedule.checkSoon(now);
+            }
+        }
+        worker.wake();
+    }
+
+    /**
+     * Reports the changes of primary that were made before this pass of closing sessions began. Reporting them sooner
+     * would be wrong, since old HAProxy workers could still send traffic to the old primary.
+     */
+    private void tellSwitches(long began) {
+        List<PrimarySwitchDetector.Switch> moves = new ArrayList<>();
+        synchronized (lock) {
+            unreported.values().removeIf(one -> one.since() - began <= 0 && moves.add(one.move()));
+        }
+        moves.forEach(move -> {
+            events.emit(switchEvent(move));
+            move.to()
+                    .ifPresent(
+                            server -> listener.noted(move.service(), Failover.Kind.APPLIED, clock.instant(), server));
+        });
+    }
+
+    private static Event switchEvent(PrimarySwitchDetector.Switch move) {
+        String from = move.from().orElse(NO_SERVER);
+        String to = move.to().orElse(NO_SERVER);
+        Event event = Event.info("primary_switched")
+                .service(move.service())
+                .change(from, to)
+                .reason("HAProxy sends new sessions to " + (move.to().isPresent() ? to : "no server"));
+        return move.to().isPresent() ? event.backend(to) : event;
+    }
+
+    @Override
+    public void reloaded() {
+        synchronized (lock) {
+            schedule.checkSoon(ticks.nanos());
+        }
+        old.reloaded();
+        sweep.ifPresent(OldWorkerSweep::reloaded);
+        worker.wake();
+    }
+
+    @Override
+    public void read(ActualState found) {
+        synchronized (lock) {
+            if (schedule.read(found, ticks.nanos())) {
+                worker.wake();
+            }
+        }
+    }
+
+    /** Cuts stale sessions if a pass is due, and returns the nanoseconds to wait before the next turn. */
+    public long turn() {
+        SinglePrimaryBackends pools;
+        long wait;
+        long began = ticks.nanos();
+        synchronized (lock) {
+            pools = schedule.pools();
+            wait = schedule.idle() ? Long.MAX_VALUE : schedule.dueIn(began);
+            if (schedule.isAtRest() && wait > 0) {
+                worker.mayRest();
+            }
+        }
+        if (wait > 0) {
+            long untilSweep = sweep.map(due -> due.turn(began)).orElse(LONGEST_REST);
+            return Math.min(Math.min(wait, untilSweep), LONGEST_REST);
+        }
+        SessionShutdownSchedule.Look look = look(pools);
+        List<SessionShutdownSchedule.Report> reports;
+        synchronized (lock) {
+            reports = schedule.looked(look, began, ticks.nanos());
+        }
+        tellSwitches(began);
+        reports.forEach(this::tell);
+        return 0;
+    }
+
+    private SessionShutdownSchedule.Look look(SinglePrimaryBackends pools) {
+        CurrentWorkerSessions.@Nullable Found found = inCurrent(pools);
+        OldWorkerClient.Found others = old.cut(this::stale, found == null ? 0 : found.pid(), found != null);
+        return new SessionShutdownSchedule.Look(
+                found == null ? Map.of() : found.sessions(), others.sessions(), found != null && others.whole());
+    }
+
+    private CurrentWorkerSessions.@Nullable Found inCurrent(SinglePrimaryBackends pools) {
+        synchronized (lock) {
+            OptionalLong clean = schedule.cleanWorker(ticks.nanos());
+            if (clean.isPresent()) {
+                return new CurrentWorkerSessions.Found(clean.getAsLong(), Map.of());
+            }
+        }
+        try {
+            return current.cut(Set.copyOf(pools.pools().keySet()), this::stale);
+        } catch (IOException gone) {
+            // Do not report the error here: RuntimeApplier already reports that HAProxy does not answer.
+            return null;
+        }
+    }
+
+    /**
+     * Returns true if the server's sessions must be closed. It reads the latest state each time, so that a server which
+     * has just become primary again keeps its sessions.
+     */
+    private boolean stale(ServerRef server) {
+        synchronized (lock) {
+            return schedule.pools().stale(server);
+        }
+    }
+
+    private void tell(SessionShutdownSchedule.Report report) {
+        switch (report) {
+            case SessionShutdownSchedule.Report.Done done -> {
+                events.emit(Event.info("sessions_cut")
+                        .service(done.service())
+                        .backend(done.endpoint())
+                        .reason(done.inCurrent() + " closed in HAProxy's current worker, " + old.words(done.inOld()))
+                        .took(done.took()));
+                listener.noted(
+                        done.service(),
+                        Failover.Kind.SESSIONS_CUT,
+                        clock.instant(),
+                        done.inCurrent() + " sessions to " + done.endpoint() + ", and " + done.inOld()
+                                + " in old workers");
+            }
+            case SessionShutdownSchedule.Report.Late late ->
+                events.emit(Event.warn("sessions_not_cut")
+                        .service(late.service())
+                        .backend(late.endpoint())
+                        .reason(
+                                late.whole()
+                                        ? late.left() + " sessions are still open, despite repeated 'shutdown sessions' commands"
+                                        : "not every worker of HAProxy answers, so some sessions may be left")
+                        .took(late.since()));
+        }
+    }
+
+    @Override
+    public List<PeriodicWorker> workers() {
+        return List.of(worker);
+    }
+}

@@ -1,0 +1,77 @@
+package org.bolabaden.outrider.apply.haproxy.socket;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The HAProxy worker that takes new sessions. Its counts include the sessions that are still connecting. */
+public record CurrentWorkerSessions(RuntimeSocket socket) {
+    /**
+     * The sessions that were found and shut.
+     *
+     * @param pid the worker that answered
+     * @param sessions how many sessions each server had; HAProxy has been told to end them
+     */
+    public record Found(long pid, Map<ServerRef, Integer> sessions) {}
+
+    /**
+     * Shuts all sessions to the stale servers of these backends.
+     *
+     * @param stale tells whether a server must have no sessions
+     * @throws IOException if HAProxy does not answer
+     */
+    public Found cut(Set<String> backends, Predicate<ServerRef> stale) throws IOException {
+        List<String> questions = new ArrayList<>(List.of("show info"));
+        backends.forEach(backend -> questions.add(ProxyStats.servers(backend)));
+        List<String> answers = socket.ask(questions.toArray(String[]::new));
+        Map<ServerRef, Integer> found = new HashMap<>();
+        for (String answer : answers.subList(1, answers.size())) {
+            found.putAll(count(answer));
+        }
+        found.putAll(hidden(backends, found.keySet()));
+        found.entrySet().removeIf(entry -> entry.getValue() == 0 || !stale.test(entry.getKey()));
+        if (!found.isEmpty()) {
+            List<Command> cuts = new ArrayList<>();
+            found.keySet().forEach(server -> cuts.add(new Command.ShutSessions(server)));
+            socket.send(cuts);
+            for (Session session : Session.parseHungUp(socket.say("show sess"))) {
+                found.computeIfPresent(session.server(), (_, count) -> count > 1 ? count - 1 : null);
+            }
+        }
+        return new Found(WorkerInfo.parse(answers.getFirst()).pid(), found);
+    }
+
+    /**
+     * Counts the sessions of backends that share a frontend's name. Asked by name, HAProxy reports only the frontend.
+     */
+    private Map<ServerRef, Integer> hidden(Set<String> backends, Set<ServerRef> seen) throws IOException {
+        Set<String> missing = new HashSet<>(backends);
+        seen.forEach(server -> missing.remove(server.backend()));
+        if (missing.isEmpty()) {
+            return Map.of();
+        }
+        Map<ServerRef, Integer> all =
+                new HashMap<>(count(socket.ask(ProxyStats.ALL_SERVERS).getFirst()));
+        all.keySet().removeIf(server -> !missing.contains(server.backend()));
+        return all;
+    }
+
+    /** The open sessions of each server; none where HAProxy has no such backend. */
+    public static Map<ServerRef, Integer> count(String answer) throws UnreadableReplyException {
+        Map<ServerRef, Integer> sessions = new HashMap<>();
+        if (answer.startsWith("# ")) {
+            for (ProxyStats row : ProxyStats.parse(answer)) {
+                if (!row.whole()) {
+                    sessions.put(new ServerRef(row.proxy(), row.server()), (int)
+                            Math.min(row.sessions(), Integer.MAX_VALUE));
+                }
+            }
+        }
+        return sessions;
+    }
+}

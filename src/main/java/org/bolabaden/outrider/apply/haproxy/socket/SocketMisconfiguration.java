@@ -1,0 +1,35 @@
+package org.bolabaden.outrider.apply.haproxy.socket;
+
+import java.io.IOException;
+
+/**
+ * A mistake in the set-up of a socket of HAProxy. It keeps Outrider from steering, and does not tell whether HAProxy
+ * serves.
+ *
+ * @param why what was found
+ * @param next the remedy, with the line to write
+ */
+public record SocketMisconfiguration(Type type, String why, String next) {
+    public enum Type {
+        MISSING,
+        CLOSED,
+        OF_MASTER,
+        BELOW_ADMIN
+    }
+
+    /** Thrown when a connection fails because of such a mistake. Its message has the remedy. */
+    static final class Found extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private final transient SocketMisconfiguration fault;
+
+        Found(String socket, SocketMisconfiguration fault, IOException cause) {
+            super(socket + ": " + fault.why() + ". " + fault.next(), cause);
+            this.fault = fault;
+        }
+
+        SocketMisconfiguration fault() {
+            return fault;
+        }
+    }
+}

@@ -1,0 +1,257 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import java.net.InetAddress;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.desired.AuxiliaryBackendNames;
+import org.bolabaden.outrider.apply.haproxy.desired.DesiredState.Pool;
+import org.bolabaden.outrider.apply.haproxy.desired.DesiredState.Server;
+import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
+import org.bolabaden.outrider.apply.haproxy.socket.Command;
+import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.plan.ServerPlan.Admin;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+
+/**
+ * Names the differences between services.yaml and the hand-written backends that matter to a client. They are notes,
+ * because the user may want each of them. {@link ServersInRotation} reports a server that is missing or out. Pure.
+ */
+public final class ConfigMismatchWarnings {
+    private static final int MAX_LINES = 10;
+
+    private final ReconciliationSnapshot compared;
+    private final Set<String> steered;
+    private final Map<String, List<ServerState>> members;
+    // The servers of the backends that no service has, by address and port.
+    private final Map<String, ServerRef> elsewhere = new HashMap<>();
+
+    private record Difference(String found, String remedy) {}
+
+    private ConfigMismatchWarnings(ReconciliationSnapshot compared) {
+        this.compared = compared;
+        this.members = compared.actual().byBackend();
+        this.steered = new HashSet<>(compared.mapping().backends().values());
+        compared.actual().servers().forEach((ref, server) -> {
+            if (!steered.contains(ref.backend())
+                    && !AuxiliaryBackendNames.isOne(ref.backend())
+                    && server.address().isPresent()) {
+                elsewhere.putIfAbsent(place(server), ref);
+            }
+        });
+    }
+
+    /** Returns one note for each service that differs. */
+    public static Stream<Cause> of(ReconciliationSnapshot compared, Instant now) {
+        if (compared.handWritten().findAny().isEmpty()) {
+            return Stream.empty();
+        }
+        ConfigMismatchWarnings differences = new ConfigMismatchWarnings(compared);
+        return compared.handWritten()
+                .flatMap(pool -> Stream.concat(
+                        differences.note(pool, now).stream(), ManualWeightNotice.note(pool, compared, now).stream()));
+    }
+
+    private Optional<Cause> note(Pool pool, Instant now) {
+        String service = pool.servers().getFirst().backend().service().value();
+        String backend = pool.servers().getFirst().ref().backend();
+        List<Difference> all = new ArrayList<>();
+        Service listed = Objects.requireNonNull(compared.plan()
+                        .services()
+                        .get(pool.servers().getFirst().backend().service()))
+                .service();
+        listed.port().ifPresent(port -> otherPort(port, backend).ifPresent(all::add));
+        otherBalance(listed, pool, backend).ifPresent(all::add);
+        if (!listed.isFollowed()) {
+            all.addAll(unlisted(pool, backend));
+        }
+        for (Server server : pool.servers()) {
+            compared.actual()
+                    .server(server.ref())
+                    .ifPresent(state -> ofServer(pool, server, state, listed.isFollowed())
+                            .flatMap(Optional::stream)
+                            .forEach(all::add));
+        }
+        if (all.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Cause(
+                CauseKind.HAPROXY_DIFFERS,
+                service,
+                Condition.WELL,
+                listed.isFollowed()
+                        ? "HAProxy's backend " + backend + " depends on Outrider"
+                        : service + " differs from HAProxy's backend " + backend,
+                "",
+                all.stream().limit(MAX_LINES).map(Difference::found).collect(Collectors.joining("\n"))
+                        + (all.size() > MAX_LINES
+                                ? "\nThere are " + (all.size() - MAX_LINES) + " more differences."
+                                : ""),
+                all.stream().map(Difference::remedy).distinct().collect(Collectors.joining(" ")),
+                now,
+                Cause.About.ofService(service),
+                List.of()));
+    }
+
+    /** A followed server cannot differ. It is named only for what would go wrong without Outrider. */
+    private Stream<Optional<Difference>> ofServer(Pool pool, Server server, ServerState now, boolean followed) {
+        return followed
+                ? Stream.of(weakCheck(pool, now).filter(_ -> pool.exclusive() || !server.ready()), lastingDrain(now))
+                : Stream.of(
+                        otherPlace(server, now),
+                        otherWeight(pool, server, now),
+                        weakCheck(pool, now),
+                        lastingDrain(now),
+                        lastingWeight(now),
+                        twin(now));
+    }
+
+    /** The socket does not show where a frontend leads. So any frontend with the port will do, but another service's {@code listen}. */
+    private Optional<Difference> otherPort(int port, String backend) {
+        List<String> frontends = compared.ports().entrySet().stream()
+                .filter(frontend -> frontend.getValue().contains(port))
+                .map(Map.Entry::getKey)
+                .toList();
+        Set<Integer> own = compared.ports().getOrDefault(backend, Set.of());
+        boolean others = !own.isEmpty() && !own.contains(port) && steered.containsAll(frontends);
+        return when(
+                !compared.ports().isEmpty() && (frontends.isEmpty() || others),
+                () -> "services.yaml has the port " + port + ", but "
+                        + (own.isEmpty()
+                                ? "no frontend of HAProxy listens there."
+                                : backend + " listens at " + own.iterator().next() + "."),
+                "Write the port of HAProxy's 'bind' line as 'port' into services.yaml, or change that line.");
+    }
+
+    private Optional<Difference> otherBalance(Service service, Pool pool, String backend) {
+        ProxyStats row = compared.actual().backendStats().get(backend);
+        if (row == null
+                || row.algorithm().isEmpty()
+                || pool.exclusive()
+                || members.getOrDefault(backend, List.of()).size() < 2) {
+            return Optional.empty();
+        }
+        String wanted = service.balance().key();
+        return when(
+                service.namesBalance() && !wanted.equals(row.algorithm()),
+                () -> "services.yaml has 'balance: " + wanted + "', but HAProxy uses the algorithm " + row.algorithm()
+                        + ".",
+                "Write 'balance " + wanted + "' into that backend, or remove 'balance' from services.yaml.");
+    }
+
+    private Optional<Difference> lastingDrain(ServerState now) {
+        return when(
+                compared.lostAtAKill().contains(new Command.SetState(now.ref(), Admin.READY)),
+                () -> now.ref() + " is not the primary, and would stay drained if Outrider were killed. It needs "
+                        + line(now, "check inter 1s rise 2") + ".",
+                "In haproxy.cfg, give each server its own 'check', without 'track', and keep its other options.");
+    }
+
+    private Optional<Difference> lastingWeight(ServerState now) {
+        return when(
+                compared.lostAtAKill().contains(new Command.SetFullWeight(now.ref(), true)),
+                () -> now.ref()
+                        + " would keep the weight 0 if Outrider were killed, even as the last server. A spare needs "
+                        + line(now, "check backup") + ".",
+                "Write 'backup' into haproxy.cfg in place of 'weight: 0' in services.yaml.");
+    }
+
+    private static String line(ServerState server, String options) {
+        String address = server.fqdn().map(host -> host + ":" + server.port()).orElseGet(() -> place(server));
+        return "'server " + server.ref().server() + " " + address + " " + options + "'";
+    }
+
+    private List<Difference> unlisted(Pool pool, String backend) {
+        Set<ServerRef> listed = new HashSet<>(pool.surplus());
+        pool.servers().forEach(server -> listed.add(server.ref()));
+        return members.getOrDefault(backend, List.of()).stream()
+                .filter(server -> !listed.contains(server.ref()) && !server.inMaintenance())
+                .map(server -> new Difference(
+                        server.ref() + " (" + place(server) + ") is not in services.yaml, but can receive traffic"
+                                + (compared.actual().backup(server.ref()) ? " as a backup." : "."),
+                        "List a server in services.yaml if Outrider is to check and drain it."))
+                .toList();
+    }
+
+    private static Optional<Difference> otherPlace(Server server, ServerState now) {
+        // Port 0 stands for the port that the client asked for. A name may have several addresses.
+        boolean differs = (now.port() != 0 && now.port() != server.port())
+                || (now.fqdn().isEmpty()
+                        && server.address().isPresent()
+                        && !server.address().equals(now.address()));
+        return when(
+                differs,
+                () -> now.ref() + " sends clients to " + place(now) + ", but Outrider checks "
+                        + server.backend().endpoint() + ".",
+                "Write the same address and port into haproxy.cfg and services.yaml.");
+    }
+
+    private static Optional<Difference> otherWeight(Pool pool, Server server, ServerState now) {
+        boolean wanted = server.ready() && !now.agentConfigured() && (!pool.exclusive() || now.weight() == 0);
+        return when(
+                wanted
+                        && now.weight() == now.initialWeight()
+                        && (now.weight() != server.weight().value() || now.weight() == 0),
+                () -> now.ref() + " has the weight " + now.weight() + ", which Outrider does not change.",
+                "Look in haproxy.cfg for 'weight 0', or for a 'balance' with fixed weights.");
+    }
+
+    private Optional<Difference> weakCheck(Pool pool, ServerState now) {
+        ProxyStats row = compared.actual().serverStats().get(now.ref());
+        if (row == null || row.tracks() || now.agentConfigured()) {
+            return Optional.empty();
+        }
+        if (!now.checkConfigured()) {
+            String effect = compared.lostAtAKill().contains(new Command.HealthUp(now.ref()))
+                    ? "it would stay down if Outrider were killed"
+                    : "a failure is detected only while Outrider runs";
+            return Optional.of(new Difference(
+                    now.ref() + " has no check in HAProxy, so " + effect + ". It needs " + line(now, "check") + ".",
+                    "Add 'check' to each server's line."
+                            + (pool.exclusive()
+                                    ? " Make the check query the replication role (docs/own-proxies.md), or a replica"
+                                            + " can get writes while Outrider is stopped."
+                                    : "")));
+        }
+        return when(
+                pool.exclusive()
+                        && now.checkedWhereItServes()
+                        && HealthCheckTypeDetector.result(row).equals("L4OK"),
+                () -> "HAProxy's health check is only a TCP connect to " + now.ref()
+                        + ", so a replica can get writes while Outrider is stopped.",
+                "Make HAProxy's check query the replication role (docs/own-proxies.md).");
+    }
+
+    private Optional<Difference> twin(ServerState now) {
+        return Optional.ofNullable(elsewhere.get(place(now)))
+                .map(twin -> new Difference(
+                        twin + " leads to " + place(now) + " too, and Outrider's checks and drains do not apply to"
+                                + " that server.",
+                        "Add a service with the other backend's name to manage that backend too."));
+    }
+
+    private static Optional<Difference> when(boolean differs, Supplier<String> found, String remedy) {
+        return differs ? Optional.of(new Difference(found.get(), remedy)) : Optional.empty();
+    }
+
+    private static String place(ServerState server) {
+        return server.address()
+                .map(InetAddress::getHostAddress)
+                .map(host -> (host.contains(":") ? "[" + host + "]" : host) + ":" + server.port())
+                .orElse("no IP address");
+    }
+}

@@ -1,0 +1,103 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.plan.ServerPlan.Admin;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/**
+ * Decides when a server that the registry no longer lists may be deleted: when a reading of HAProxy shows it drained
+ * and without sessions, or after {@link #LONGEST_DRAIN}. Maintenance, which {@code del server} needs, would cut its
+ * sessions. Services with one primary are not waited for. Confined to the applier's thread; no I/O.
+ */
+public final class RemovedServerDrainTracker {
+    /**
+     * The longest wait for a removed server's sessions. {@code OldWorkerSessionLimits} bounds the same sessions after a reload.
+     */
+    public static final Duration LONGEST_DRAIN = Duration.ofMinutes(30);
+
+    private final EventSink events;
+    private final Map<ServerRef, Draining> draining = new HashMap<>();
+
+    private static final class Draining {
+        private final long since;
+        private boolean reported;
+        private boolean over;
+
+        Draining(long since) {
+            this.since = since;
+        }
+    }
+
+    RemovedServerDrainTracker(EventSink events) {
+        this.events = events;
+    }
+
+    /** Notes which servers have to go. A server that is listed again starts anew at its next removal. */
+    void wanted(DesiredState desired, long now) {
+        Set<ServerRef> surplus = desired.pools().stream()
+                .filter(pool -> !pool.exclusive())
+                .flatMap(pool -> pool.surplus().stream())
+                .collect(Collectors.toSet());
+        draining.keySet().retainAll(surplus);
+        surplus.forEach(server -> draining.computeIfAbsent(server, any -> new Draining(now)));
+    }
+
+    /**
+     * Updates which removed servers have finished draining. The reading of HAProxy must be a full one, in which the
+     * sessions were counted after the states were read.
+     */
+    void read(ActualState actual, long now) {
+        draining.forEach((server, drain) -> {
+            if (actual.server(server)
+                    .filter(state -> state.admin() == Admin.DRAIN)
+                    .isEmpty()) {
+                // The removed server is not draining, as after a reload with an older file. It may have new sessions,
+                // so it is not ready for deletion.
+                drain.over = false;
+            } else if (!drain.over) {
+                look(server, drain, actual.sessions(server), Duration.ofNanos(now - drain.since));
+            }
+        });
+    }
+
+    /** Returns true if the server's sessions have ended, or its time is up. */
+    boolean isDrained(ServerRef server) {
+        Draining drain = draining.get(server);
+        return drain != null && drain.over;
+    }
+
+    private void look(ServerRef server, Draining drain, long sessions, Duration waited) {
+        String limit = LONGEST_DRAIN.toMinutes() + " minutes";
+        drain.over = sessions == 0 || waited.compareTo(LONGEST_DRAIN) >= 0;
+        if (drain.over && sessions > 0) {
+            report(server, Event.warn("backend_removed").reason("sessions cut after " + limit + ": " + sessions));
+        } else if (drain.over && drain.reported) {
+            report(
+                    server,
+                    Event.info("backend_removed")
+                            .reason("its last session has ended")
+                            .took(waited));
+        } else if (!drain.over && !drain.reported) {
+            drain.reported = true;
+            report(
+                    server,
+                    Event.info("backend_draining")
+                            .reason("the backend has left the service, and is removed from HAProxy when"
+                                    + " its sessions have ended, after "
+                                    + limit + " at the latest; open sessions: " + sessions));
+        }
+    }
+
+    private void report(ServerRef server, Event event) {
+        events.emit(server.in(event, Optional.empty()));
+    }
+}

@@ -1,0 +1,129 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
+import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.Command;
+import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.health.followed.HaproxyCheckTiming;
+import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
+
+/**
+ * Knows the hand-written servers that only Outrider has taken out. Every other server returns by HAProxy's {@code rise}. These return at
+ * once, because HAProxy alone would have kept them: otherwise quick restarts in a row would leave a whole pool waiting for its rise.
+ *
+ * <p>HAProxy counts no failures of a server that is marked down, so the outage's length stands in for that count. In doubt the server
+ * waits, unless its pool has no other, not even a backup. Confined to the applier's thread.
+ */
+final class ServersEjectedByOutrider {
+    // Outrider's own checks see the end of an outage up to this much later.
+    private static final Duration LAG = Duration.ofSeconds(2);
+
+    private final Map<ServerRef, Outage> outages = new HashMap<>();
+
+    /**
+     * The outage of a server that was up in HAProxy when Outrider took it out.
+     *
+     * @param counted how many failures HAProxy had counted by then
+     * @param failed whether HAProxy's check was seen to fail meanwhile
+     */
+    private record Outage(long counted, long began, long ended, boolean planned, boolean failed) {
+        Outage seen(boolean out, boolean failing, long now) {
+            return new Outage(counted, began, planned || out || failing ? now : ended, out, failed || failing);
+        }
+
+        boolean isUnconfirmed(HaproxyCheckTiming check, boolean needed) {
+            Duration length = Duration.ofNanos(ended - began);
+            Duration whole = length.plus(check.interval().orElse(Duration.ZERO).multipliedBy(counted));
+            if (needed) {
+                return !failed || whole.compareTo(check.longestFall().plus(LAG)) < 0;
+            }
+            boolean passedAllAlong = !failed && length.toNanos() > 2 * HaproxyPollSchedule.FULL_PASS;
+            return passedAllAlong || whole.compareTo(check.shortestFall()) < 0;
+        }
+    }
+
+    /** Notes the servers that these commands take out. */
+    void sending(List<Command> commands, ActualState actual, long now) {
+        commands.stream()
+                .filter(command -> command instanceof Command.HealthDown)
+                .flatMap(command -> actual.server(command.server()).stream())
+                .filter(server -> server.operational() != 0)
+                .forEach(server -> outages.putIfAbsent(
+                        server.ref(), new Outage(counted(server.ref(), actual), now, now, true, false)));
+    }
+
+    private static long counted(ServerRef server, ActualState actual) {
+        ProxyStats row = actual.serverStats().get(server);
+        return row == null || HealthCheckTypeDetector.passed(row) ? 0 : row.failures();
+    }
+
+    /** Follows the outages, and returns the servers that may be marked up now. */
+    Set<ServerRef> ended(
+            DesiredState desired,
+            ActualState actual,
+            HaproxyCheckTimings written,
+            HealthCheckTypeDetector checks,
+            long now) {
+        if (outages.isEmpty()) {
+            return Set.of();
+        }
+        // A reload brings a server up in the middle of its outage.
+        Set<ServerRef> out = desired.pools().stream()
+                .flatMap(pool -> pool.servers().stream())
+                .filter(server -> !server.ready())
+                .map(DesiredState.Server::ref)
+                .collect(Collectors.toSet());
+        outages.keySet()
+                .removeIf(ref -> actual.server(ref)
+                        .filter(server -> server.checkedDown() || (server.serving() && out.contains(ref)))
+                        .isEmpty());
+        Set<ServerRef> ended = new HashSet<>();
+        for (DesiredState.Pool pool : desired.pools()) {
+            boolean needed = pool.servers().stream().noneMatch(server -> serves(server, actual));
+            for (DesiredState.Server server : pool.servers()) {
+                ServerRef ref = server.ref();
+                boolean failing = outages.containsKey(ref) && fails(ref, actual);
+                Outage outage =
+                        outages.computeIfPresent(ref, (_, known) -> known.seen(!isHealthy(server), failing, now));
+                if (outage != null
+                        && isHealthy(server)
+                        && (!failing
+                                || needed
+                                || actual.server(ref)
+                                        .filter(checks::onlyConnect)
+                                        .isPresent())
+                        && written.of(ref, actual)
+                                .filter(check -> outage.isUnconfirmed(check, needed))
+                                .isPresent()) {
+                    ended.add(ref);
+                }
+            }
+        }
+        return ended;
+    }
+
+    private static boolean fails(ServerRef server, ActualState actual) {
+        ProxyStats row = actual.serverStats().get(server);
+        return row == null || !HealthCheckTypeDetector.passed(row);
+    }
+
+    private static boolean isHealthy(DesiredState.Server server) {
+        return server.ready() && !server.is(Order.SERVE_AS_IF_UP);
+    }
+
+    private static boolean serves(DesiredState.Server server, ActualState actual) {
+        return isHealthy(server)
+                && actual.server(server.ref()).filter(ServerState::serving).isPresent();
+    }
+}

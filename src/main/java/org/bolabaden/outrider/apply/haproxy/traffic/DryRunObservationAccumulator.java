@@ -1,0 +1,104 @@
+package org.bolabaden.outrider.apply.haproxy.traffic;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.haproxy.traffic.Observation.Finding;
+import org.bolabaden.outrider.apply.haproxy.traffic.Observation.Progress;
+import org.bolabaden.outrider.support.observe.PrintableText;
+import org.bolabaden.outrider.support.observe.ResponseCounts;
+import org.bolabaden.outrider.support.observe.ResponseTimes;
+
+/** Adds up HAProxy's counters for one {@link Observation}. Not thread-safe. */
+final class DryRunObservationAccumulator {
+    private final Finding kind;
+    private final String server;
+    private final Instant began;
+    private final String why;
+    private long requests;
+    private long failed;
+    private long retries;
+    private ResponseTimes own = ResponseTimes.NONE;
+    private ResponseTimes others = ResponseTimes.NONE;
+    private Observation figures;
+
+    DryRunObservationAccumulator(Finding kind, String server, String why, Instant began) {
+        this.kind = kind;
+        this.server = server;
+        this.why = PrintableText.line(why, 200);
+        this.began = began.truncatedTo(ChronoUnit.MILLIS);
+        this.figures = at(began);
+    }
+
+    /** Adds what happened between two readings, which are by {@code backend/server}. */
+    void count(Map<String, ServerCounters> earlier, Map<String, ServerCounters> now, int threadGroups) {
+        ServerCounters after = now.getOrDefault(server, ServerCounters.NONE);
+        ServerCounters before = base(earlier.getOrDefault(server, after), after);
+        long repeated = after.faults().repeated() - before.faults().repeated();
+        requests += after.sessionsTotal() - before.sessionsTotal() - repeated;
+        failed += after.faults().failed() - before.faults().failed();
+        retries += repeated + after.faults().redispatched() - before.faults().redispatched();
+        if (kind == Finding.SLOW) {
+            own = own.plus(times(before, after, threadGroups));
+            String backend = server.substring(0, server.indexOf('/') + 1);
+            now.forEach((other, counters) -> {
+                if (other.startsWith(backend) && !other.equals(server)) {
+                    others = others.plus(
+                            times(base(earlier.getOrDefault(other, counters), counters), counters, threadGroups));
+                }
+            });
+        }
+    }
+
+    /** Counters begin anew after a reload or {@code clear counters all}. */
+    private static ServerCounters base(ServerCounters before, ServerCounters after) {
+        return after.sessionsTotal() < before.sessionsTotal()
+                        || after.faults().failed() < before.faults().failed()
+                ? ServerCounters.NONE
+                : before;
+    }
+
+    private static ResponseTimes times(ServerCounters before, ServerCounters after, int threadGroups) {
+        return after.addTo(ResponseCounts.NONE, before, false, threadGroups).times();
+    }
+
+    /** Lets the figures include all that has been counted. */
+    void extendTo(Instant now) {
+        figures = at(now);
+    }
+
+    Observation figures() {
+        return figures;
+    }
+
+    private Observation at(Instant now) {
+        double seconds = Math.max(0, Duration.between(began, now).toMillis()) / 1e3;
+        return new Observation(
+                kind,
+                Progress.ONGOING,
+                server,
+                began,
+                seconds,
+                Math.max(0, requests),
+                failed,
+                retries,
+                millis(own),
+                millis(others),
+                reason());
+    }
+
+    /** A spell's means say more than the first few responses, on which the weight was lowered. */
+    private String reason() {
+        return millis(own)
+                .flatMap(mean -> millis(others).map(rest -> "latency " + mean + " ms, the others " + rest + " ms"))
+                .orElse(why);
+    }
+
+    private static Optional<Long> millis(ResponseTimes times) {
+        return times.responses() == 0
+                ? Optional.empty()
+                : Optional.of(Math.max(0, Math.round(1e3 * times.seconds() / times.responses())));
+    }
+}

@@ -1,0 +1,82 @@
+package org.bolabaden.outrider.apply.render;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.bolabaden.outrider.apply.render.store.RenderedFileState;
+import org.bolabaden.outrider.apply.render.store.RenderedOutput;
+import org.bolabaden.outrider.support.files.FileContent;
+
+/**
+ * Decides whether a proxy's file is replaced or left alone. It compares the rendered text, the file's content, and what
+ * Outrider remembers having written. Pure.
+ */
+sealed interface FileOverwriteDecision {
+    /** The output file already has the rendered text. */
+    record Settled(RenderedOutput rendered, RenderedFileState record) implements FileOverwriteDecision {}
+
+    /**
+     * The file is to be replaced.
+     *
+     * @param disk its present content; empty if there is no file
+     * @param origin who wrote that content
+     */
+    record Due(RenderedOutput rendered, RenderedFileState record, Optional<FileContent> disk, Origin origin)
+            implements FileOverwriteDecision {}
+
+    /**
+     * A file that Outrider did not write is left alone.
+     *
+     * @param lost the definitions that the rendering would lose, if the file was there before Outrider's first write;
+     *     empty if it was edited after Outrider wrote it
+     */
+    record Held(RenderedOutput rendered, RenderedFileState record, FileContent disk, List<String> lost)
+            implements FileOverwriteDecision {
+        public Held {
+            lost = List.copyOf(lost);
+        }
+    }
+
+    /** The author of the file's present content. */
+    enum Origin {
+        /** The output file does not exist. */
+        NOBODY,
+        /** Outrider wrote the file. */
+        US,
+        /** The file was there before Outrider first wrote it. */
+        PREDECESSOR,
+        /** A user or another program edited the file after Outrider wrote it. */
+        EDITOR
+    }
+
+    /**
+     * Decides the action for one output.
+     *
+     * @param force true to replace a file that Outrider did not write
+     * @param losses gives the definitions that a file has and the rendering lacks
+     */
+    static FileOverwriteDecision of(
+            RenderedOutput rendered,
+            RenderedFileState record,
+            Optional<FileContent> disk,
+            boolean force,
+            Function<FileContent, List<String>> losses) {
+        if (disk.isEmpty()) {
+            return new Due(rendered, record, disk, Origin.NOBODY);
+        }
+        FileContent content = disk.get();
+        if (content.fingerprint().equals(rendered.fingerprint())) {
+            return new Settled(rendered, record);
+        }
+        if (record.wrote(content)) {
+            return new Due(rendered, record, disk, Origin.US);
+        }
+        if (force) {
+            return new Due(rendered, record, disk, record.known() ? Origin.EDITOR : Origin.PREDECESSOR);
+        }
+        List<String> lost = record.known() ? List.of() : losses.apply(content);
+        return record.known() || !lost.isEmpty()
+                ? new Held(rendered, record, content, lost)
+                : new Due(rendered, record, disk, Origin.PREDECESSOR);
+    }
+}

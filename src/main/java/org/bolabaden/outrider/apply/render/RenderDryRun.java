@@ -1,0 +1,133 @@
+package org.bolabaden.outrider.apply.render;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.ValidateCommand;
+import org.bolabaden.outrider.apply.render.check.ValidateResult;
+import org.bolabaden.outrider.apply.render.engine.Renderer;
+import org.bolabaden.outrider.apply.render.engine.TemplateException;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.apply.render.store.RenderedFileState;
+import org.bolabaden.outrider.apply.render.store.OutputStore;
+import org.bolabaden.outrider.apply.render.store.RenderedOutput;
+import org.bolabaden.outrider.apply.render.text.ErrorText;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.support.files.DirectoryListing;
+import org.bolabaden.outrider.support.files.FileContent;
+import org.bolabaden.outrider.support.files.ScratchDirectory;
+
+/** Renders and checks in a directory of its own, so that nothing changes and no output's directory need exist. */
+record RenderDryRun(
+        Renderer renderer,
+        OutputStore store,
+        PreservedConfigMerger completing,
+        RenderedConfigValidator checking,
+        ValidateCommand validation) {
+    List<RenderPreview> preview(List<Template> templates, Function<Template, TemplateModel> models) {
+        Map<Template, List<String>> problems = new HashMap<>();
+        Map<Template, String> texts = new HashMap<>();
+        for (Template template : templates) {
+            try {
+                TemplateModel model = completing.complete(
+                        template, models.apply(template), FileContent.read(template.output()), false);
+                texts.put(template, renderer.render(template.input(), model));
+            } catch (TemplateException mistake) {
+                problems.put(template, List.of(String.valueOf(mistake.getMessage())));
+            } catch (IOException toldBelow) {
+                // The existing file cannot be read, which the preview reports below.
+            }
+        }
+        problems.putAll(check(templates, texts));
+        return templates.stream()
+                .map(template -> preview(
+                        template, Optional.ofNullable(texts.get(template)), problems.getOrDefault(template, List.of())))
+                .toList();
+    }
+
+    private RenderPreview preview(Template template, Optional<String> text, List<String> problems) {
+        try {
+            Optional<FileContent> current = FileContent.read(template.output());
+            Optional<String> held = text.flatMap(next -> held(template, next, current));
+            return new RenderPreview(template, text, problems, current.map(FileContent::text), held);
+        } catch (IOException unreadable) {
+            List<String> more = new ArrayList<>(problems);
+            more.add(template.output() + ": cannot be read: " + ErrorText.words(unreadable));
+            return new RenderPreview(template, text, more, Optional.empty(), Optional.empty());
+        }
+    }
+
+    /**
+     * Returns why Outrider would refuse to overwrite the file outside a dry run, such as a user's edit; empty if no
+     * reason is known.
+     */
+    private Optional<String> held(Template template, String text, Optional<FileContent> file) {
+        if (store.isClosed(template.output())) {
+            return Optional.empty();
+        }
+        RenderedFileState record = completing.withUsersEdit(template, store.record(template.output()), file);
+        RenderedOutput rendered =
+                new RenderedOutput(template, text, FileContent.of(text).fingerprint(), "");
+        return FileOverwriteDecision.of(rendered, record, file, false, disk -> checking.lost(rendered, disk))
+                        instanceof FileOverwriteDecision.Held held
+                ? OutputResult.held(held).reason()
+                : Optional.empty();
+    }
+
+    private Map<Template, List<String>> check(List<Template> templates, Map<Template, String> texts) {
+        if (texts.isEmpty()) {
+            return Map.of();
+        }
+        try {
+            Path directory = ScratchDirectory.create("outrider-render", store.stateDirectory());
+            try {
+                List<CandidateConfigFile> candidates = new ArrayList<>();
+                for (Template template : templates) {
+                    String text = texts.get(template);
+                    if (text != null) {
+                        // Each text to check gets its own directory, since two rendered files may have the same name.
+                        Path place = Files.createDirectory(directory.resolve(String.valueOf(candidates.size())));
+                        Path file =
+                                place.resolve(String.valueOf(template.output().getFileName()));
+                        candidates.add(new CandidateConfigFile(template, Files.writeString(file, text), text));
+                    }
+                }
+                return judged(candidates, checking.problems(candidates, List.of()));
+            } finally {
+                DirectoryListing.delete(directory);
+            }
+        } catch (IOException full) {
+            throw new UncheckedIOException("cannot check in a temporary directory: " + ErrorText.words(full), full);
+        }
+    }
+
+    /**
+     * Adds the problems that the users' validate commands find in the candidates that passed. The commands run in
+     * parallel, so the wait is at most one time limit.
+     */
+    private Map<Template, List<String>> judged(List<CandidateConfigFile> candidates, Map<Template, List<String>> found) {
+        Map<Template, List<String>> problems = new HashMap<>(found);
+        Map<Template, CompletableFuture<ValidateResult>> verdicts = new HashMap<>();
+        candidates.stream()
+                .filter(candidate -> !found.containsKey(candidate.template()))
+                .forEach(candidate -> verdicts.put(candidate.template(), validation.begin(candidate)));
+        verdicts.forEach((template, verdict) -> {
+            switch (verdict.join()) {
+                case ValidateResult.Passed passed -> {}
+                case ValidateResult.Refused refused -> problems.put(template, refused.problems());
+                case ValidateResult.Hung hung -> problems.put(template, hung.problems());
+                case ValidateResult.Unknown stopping -> problems.put(template, List.of("was not fully validated"));
+            }
+        });
+        return problems;
+    }
+}

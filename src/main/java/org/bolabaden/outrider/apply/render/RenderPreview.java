@@ -1,0 +1,40 @@
+package org.bolabaden.outrider.apply.render;
+
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.apply.render.text.Diffs;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+
+/**
+ * The text that an output would get if it were written now.
+ *
+ * @param text the rendered text; empty if the template has a mistake, which {@code problems} names
+ * @param problems the reasons not to write it, one line each
+ * @param current the file's present text; empty if there is no such file
+ * @param held why the file would be left alone, with the remedy; empty if Outrider may write it
+ */
+public record RenderPreview(
+        Template template,
+        Optional<String> text,
+        List<String> problems,
+        Optional<String> current,
+        Optional<String> held) {
+    public RenderPreview {
+        problems = List.copyOf(problems);
+    }
+
+    /** Returns a warning if all users can read the file, and it has secrets now or is about to. */
+    public Optional<String> exposure(TemplateModel model) {
+        return ExposedSecretsDetector.exposure(template.output(), model, () -> current.orElse("") + text.orElse(""));
+    }
+
+    /**
+     * Returns the change to the file as {@code diff -u} prints it; empty if nothing changes or nothing was rendered.
+     */
+    public String diff() {
+        return text.map(next -> Diffs.unified(
+                        current.orElse(""), next, template.output().toString()))
+                .orElse("");
+    }
+}

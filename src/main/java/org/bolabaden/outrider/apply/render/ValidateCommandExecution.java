@@ -1,0 +1,34 @@
+package org.bolabaden.outrider.apply.render;
+
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
+import org.bolabaden.outrider.apply.render.check.ValidateResult;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.support.files.AtomicFile;
+
+/**
+ * One run of the user's validate command on a candidate.
+ *
+ * @param due the output that the candidate is to replace
+ * @param file the candidate's file beside its output
+ * @param verdict completes with the command's result
+ */
+record ValidateCommandExecution(FileOverwriteDecision.Due due, AtomicFile.Pending file, CompletableFuture<ValidateResult> verdict) {
+    Template template() {
+        return due.rendered().template();
+    }
+
+    Path output() {
+        return due.rendered().output();
+    }
+
+    CandidateConfigFile candidate() {
+        return candidate(due, file);
+    }
+
+    static CandidateConfigFile candidate(FileOverwriteDecision.Due due, AtomicFile.Pending file) {
+        return new CandidateConfigFile(
+                due.rendered().template(), file.path(), due.rendered().text());
+    }
+}

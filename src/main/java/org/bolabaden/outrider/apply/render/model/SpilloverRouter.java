@@ -1,0 +1,80 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.net.URI;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServicePlan;
+
+/**
+ * The router that spreads the visitors of this node's busy copy over all copies. It takes only requests that have made no hop. So what
+ * comes back to this node, and what another node sends, goes to the label's router, and is never passed on because a copy is busy.
+ *
+ * @param priority above that of the label; 0: the route has no such router
+ * @param to the destination that Traefik names to HAProxy; empty: the hop is by headers
+ * @param urls where Traefik sends the requests: to HAProxy, or on the hop by headers to the nodes of all copies
+ */
+@RegisterForReflection
+public record SpilloverRouter(int priority, String to, List<String> urls) {
+    static final SpilloverRouter NONE = new SpilloverRouter(0, "", List.of());
+
+    public SpilloverRouter {
+        urls = List.copyOf(urls);
+    }
+
+    static SpilloverRouter of(
+            NodeForwardingConfig forwarding, ServicePlan plan, DiscoveredRoute route, RouteForwardingPlan variant) {
+        ServiceName service = plan.service().name();
+        Optional<NodeForwardingConfig.Target> back = forwarding.wayBack(service, variant.scheme());
+        if (back.isEmpty() || !plan.options().shared()) {
+            return NONE;
+        }
+        List<ServerPlan> serving = plan.servers().stream()
+                .filter(server -> server.serving() && !server.is(Order.SERVE_AS_IF_UP))
+                .toList();
+        List<ServerPlan> twins = serving.stream()
+                .filter(server -> variant.edges().containsKey(server.backend().node()))
+                .toList();
+        if (twins.isEmpty()
+                || serving.stream().noneMatch(server -> server.backend().local())) {
+            return NONE;
+        }
+        int priority = variant.above().orElseThrow();
+        if (variant.hopKind() == RouteForwardingPlan.HopKind.HEADERS) {
+            Stream<URI> there = twins.stream()
+                    .map(twin -> Objects.requireNonNull(
+                            variant.edges().get(twin.backend().node())));
+            return new SpilloverRouter(
+                    priority,
+                    "",
+                    Stream.concat(Stream.of(back.get().edge()), there)
+                            .map(edge -> PeerForwardingRouterFactory.written(edge, route.http2()))
+                            .toList());
+        }
+        // Until HAProxy has loaded the route's backend, a twin's node serves.
+        String meanwhile = HopBackendNames.ofNode(twins.getFirst().backend().node(), variant.scheme(), route.http2());
+        return forwarding
+                .listener()
+                .map(listener -> new SpilloverRouter(
+                        priority,
+                        HopBackendNames.request(
+                                listener.key(), meanwhile, HopBackendNames.ofShare(service, variant.scheme())),
+                        List.of(listener.url().toString())))
+                .orElse(NONE);
+    }
+
+    /** Describes the router without {@link #to}, which contains the secret key of the PROXY hop. */
+    @Override
+    public String toString() {
+        return "a busy copy's clients to " + urls;
+    }
+}

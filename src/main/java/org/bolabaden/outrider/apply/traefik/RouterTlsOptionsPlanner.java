@@ -1,0 +1,78 @@
+package org.bolabaden.outrider.apply.traefik;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.bolabaden.outrider.apply.render.model.HostRuleStyleSelector;
+import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan.OfService;
+import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan.Patterns;
+import org.bolabaden.outrider.apply.render.model.TraefikRules;
+import org.bolabaden.outrider.apply.traefik.RouterPlanner.Note;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
+
+/**
+ * Decides which TLS options a service's routers have, and which router serves its wildcard hosts. The two are linked
+ * because Traefik looks up TLS options by exact host name only.
+ */
+record RouterTlsOptionsPlanner(
+        UserTraefikConfiguration around, HostRuleStyleSelector forms, NodeSettings.Traefik settings, Consumer<Note> notes) {
+    OfService complete(Service service, OfService planned) {
+        EntryPointDefaults entrances = around.entrances();
+        Optional<String> own = service.site().entrance().options();
+        if (own.isEmpty() && !entrances.unknownKeys().isEmpty()) {
+            hold(
+                    service,
+                    "is not served: its routers would lose the setting " + String.join(", ", entrances.unknownKeys())
+                            + " of the HTTPS entry point, which Outrider does not know; upgrade Outrider, or remove"
+                            + " traefik.https_entrypoint from watcher.yaml so that they inherit the entry point's TLS");
+            return new OfService(false, false, false, planned.priority(), List.of(), List.of());
+        }
+        Optional<String> demanding = own.or(entrances::options).filter(entrances::mayDemandCertificate);
+        if (planned.open()) {
+            noteOtherOptions(service, own.or(() -> demanding).orElse(""));
+        }
+        return planned.with(own.isEmpty() ? demanding.orElse("") : "", patterns(service, planned, demanding));
+    }
+
+    private void noteOtherOptions(Service service, String named) {
+        for (HostPattern host : service.hosts()) {
+            forms.lackedByTheUser(host.text(), named, settings)
+                    .ifPresent(options -> notes.accept(new Note(
+                            service.name().value(),
+                            false,
+                            "has the TLS options " + options + ", but another router for " + host.text()
+                                    + " has the default ones, so Traefik drops the options or answers 421 for that router;"
+                                    + " remove that router, or give it another host")));
+        }
+    }
+
+    private Patterns patterns(Service service, OfService planned, Optional<String> demanding) {
+        if (demanding.isPresent() && service.hosts().stream().anyMatch(HostPattern::isWild)) {
+            hold(
+                    service,
+                    "is not served for its wildcard hosts: the TLS options " + demanding.get()
+                            + " may ask for a client certificate, and Traefik applies them to exact host names alone; list these names");
+            return Patterns.REFUSED;
+        }
+        boolean alike =
+                planned.priority() == 0 && service.site().entrance().options().isEmpty();
+        return alike && TraefikRules.sharesOneRate(service) && !hasRouterForEveryHost()
+                ? Patterns.WITH_NAMES
+                : Patterns.OWN_ROUTER;
+    }
+
+    /**
+     * Returns true if the user has a catch-all router. It would take the requests for the service's exact host names if
+     * these shared the low-priority router of its wildcard hosts.
+     */
+    private boolean hasRouterForEveryHost() {
+        return around.routers().stream()
+                .anyMatch(router -> router.takesEveryHost() && router.priority() >= RouterPlanner.LAST);
+    }
+
+    private void hold(Service service, String why) {
+        notes.accept(new Note(service.name().value(), true, why));
+    }
+}

@@ -1,0 +1,130 @@
+package org.bolabaden.outrider.apply.traefik;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
+import org.bolabaden.outrider.apply.traefik.check.ProviderDefinitionIndex;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
+import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
+import org.bolabaden.outrider.fleet.traefik.model.Middleware;
+import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+
+/**
+ * What the planner knows of Traefik's configuration, apart from Outrider's own files.
+ *
+ * @param version its release; empty if not known
+ * @param oldRules true if rules are in the syntax of Traefik 2 unless they say otherwise; empty if not known
+ * @param routers the user's
+ * @param middlewares by full name
+ * @param all true if Traefik's API told it, so that nothing is missing
+ * @param entrances what its entry points mean for Outrider's routers
+ * @param takenNames the names in the user's files that Outrider's file could have too: see {@link TraefikRouterPlan#takenNames}
+ */
+public record UserTraefikConfiguration(
+        Optional<TraefikVersion> version,
+        Optional<Boolean> oldRules,
+        List<UserDefinedRouter> routers,
+        Map<String, Middleware> middlewares,
+        boolean all,
+        EntryPointDefaults entrances,
+        Set<String> takenNames) {
+    static final UserTraefikConfiguration UNKNOWN = new UserTraefikConfiguration(
+            Optional.empty(), Optional.empty(), List.of(), Map.of(), false, EntryPointDefaults.UNKNOWN, Set.of());
+
+    public UserTraefikConfiguration {
+        routers = List.copyOf(routers);
+        middlewares = Map.copyOf(middlewares);
+    }
+
+    /** Combines the configuration that the API showed with the further definitions in the user's files. */
+    public static UserTraefikConfiguration of(TraefikSnapshot snapshot, NodeSettings.Traefik settings) {
+        UserTraefikConfiguration files = of(snapshot.files(), Optional.empty(), settings, false);
+        return snapshot.running()
+                .map(api -> files.certain().with(of(api, snapshot.version(), settings, true)))
+                .orElse(files);
+    }
+
+    static UserTraefikConfiguration of(
+            TraefikConfig config, Optional<TraefikVersion> version, NodeSettings.Traefik settings, boolean all) {
+        return new UserTraefikConfiguration(
+                version,
+                config.oldRules(),
+                UserRouterFlattener.of(config, settings),
+                config.http().middlewares(),
+                all,
+                EntryPointDefaults.of(config, settings),
+                // The API also shows the middlewares that Outrider itself has defined under these names.
+                all ? Set.of() : takenNames(config));
+    }
+
+    private static Set<String> takenNames(TraefikConfig files) {
+        Stream<String> middlewares = TraefikRouterPlan.OFFERED_MIDDLEWARES.stream()
+                .filter(name -> !files.unreadableFiles().isEmpty()
+                        || files.http().middlewares().containsKey(ConfigElement.qualified(name, FileConfigParser.PROVIDER)));
+        // The name of a discovered service begins with a full host name, so it has a dot.
+        Stream<String> likeHosts = Stream.concat(
+                        files.http().routers().keySet().stream(), files.http().services().keySet().stream())
+                .map(ProviderDefinitionIndex::localName)
+                .filter(name -> name.contains("."));
+        return Stream.concat(middlewares, likeHosts).collect(Collectors.toSet());
+    }
+
+    /** Drops the routers that were guessed from unreadable files. */
+    private UserTraefikConfiguration certain() {
+        return new UserTraefikConfiguration(
+                version,
+                oldRules,
+                routers.stream().filter(router -> !router.isGuessed()).toList(),
+                middlewares,
+                all,
+                entrances,
+                takenNames);
+    }
+
+    /**
+     * Merges two views of Traefik. The other view wins where two elements have one name, and supplies the entry points.
+     */
+    private UserTraefikConfiguration with(UserTraefikConfiguration other) {
+        Map<String, UserDefinedRouter> both = new LinkedHashMap<>();
+        routers.forEach(router -> both.put(router.name(), router));
+        other.routers.forEach(router -> both.put(router.name(), router));
+        Map<String, Middleware> defined = new HashMap<>(middlewares);
+        defined.putAll(other.middlewares);
+        return new UserTraefikConfiguration(
+                version.or(other::version),
+                oldRules.or(other::oldRules),
+                List.copyOf(both.values()),
+                defined,
+                all || other.all,
+                other.entrances,
+                takenNames);
+    }
+
+    /** Returns true if one of these middlewares, or a part of one, may keep a client out. */
+    public boolean guards(List<String> names) {
+        return RequestChainResolver.flatten(Protocol.HTTP, middlewares, names).stream().anyMatch(Middleware::guards);
+    }
+
+    /** Returns true if the router may keep a client out. */
+    public boolean guards(UserDefinedRouter router) {
+        return router.ownTls() || guards(router.middlewares());
+    }
+
+    /** Returns true if one of these middlewares is a redirect. */
+    boolean redirects(List<String> names) {
+        return names.stream()
+                .map(middlewares::get)
+                .anyMatch(middleware -> middleware != null && middleware.redirects());
+    }
+}

@@ -1,0 +1,181 @@
+package org.bolabaden.outrider.cli.change;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.report.api.json.DiscoveredJson;
+import org.bolabaden.outrider.report.api.json.ServiceJson;
+
+/**
+ * The local backends that are unavailable while a container is replaced, across all services that the container serves.
+ * This class does no I/O.
+ *
+ * @param name what the user has called it
+ * @param services the services that the container serves, or served until it crashed
+ * @param routers the routers of the local Traefik that lead to the container; empty if it was not found by Traefik
+ *     labels
+ * @param leftOut the backends that an earlier redeployment has left drained
+ */
+record RedeployAffectedBackends(String name, List<ServiceJson.Service> services, List<String> routers, List<String> leftOut) {
+    private static final int MAX_SHOWN = 10;
+
+    /** An application or service that the user's name may refer to, with all of its names. */
+    private record Candidate(List<String> names, List<ServiceJson.Service> services, List<String> routers) {
+        boolean isCalled(String name) {
+            return names.stream().anyMatch(name::equalsIgnoreCase);
+        }
+
+        /**
+         * Matches a short name: {@code shop} matches {@code shop.example.org}, and {@code shop-web} of the Compose
+         * project {@code web}.
+         */
+        boolean begins(String name) {
+            String lower = name.toLowerCase(Locale.ROOT);
+            return names.stream()
+                    .map(known -> known.toLowerCase(Locale.ROOT))
+                    .anyMatch(known -> known.startsWith(lower + ".") || known.startsWith(lower + "-"));
+        }
+
+        boolean isHere() {
+            return services.stream()
+                    .flatMap(service -> service.backends().stream())
+                    .anyMatch(ServiceJson.Backend::local);
+        }
+    }
+
+    /**
+     * Finds the target that a name refers to.
+     *
+     * @param name a service, an alias, or Traefik's name for a container's router or service
+     * @param applications this node's applications, as found in container labels
+     * @throws IOException when the name matches nothing on this node, or several things; the message lists the choices
+     */
+    static RedeployAffectedBackends find(
+            String name,
+            List<ServiceJson.Service> services,
+            List<DiscoveredJson.Application> applications,
+            LeftoverDrains left)
+            throws IOException {
+        List<Candidate> all = candidates(services, applications);
+        List<Candidate> found = all.stream().filter(one -> one.isCalled(name)).toList();
+        if (found.isEmpty()) {
+            found = all.stream().filter(one -> one.begins(name)).toList();
+        }
+        List<Candidate> here = found.stream().filter(Candidate::isHere).toList();
+        List<Candidate> meant = here.isEmpty() ? found : here;
+        if (meant.size() > 1
+                && (!here.isEmpty() || left.backends(name, Set.of()).isEmpty())) {
+            throw new IOException("'" + name + "' is ambiguous, it matches " + names(meant) + ": name one of them");
+        }
+        List<ServiceJson.Service> named = meant.size() == 1 ? meant.getFirst().services() : List.of();
+        List<String> leftOut = left.backends(
+                name, named.stream().map(ServiceJson.Service::name).collect(Collectors.toSet()));
+        List<ServiceJson.Service> own = services.stream()
+                .filter(service -> (named.contains(service) && !runsOnlyElsewhere(service))
+                        || leftOut.stream().map(LeftoverDrains::service).anyMatch(service.name()::equals))
+                .toList();
+        if (own.isEmpty()) {
+            throw new IOException(
+                    found.isEmpty()
+                            ? "nothing on this node is called '" + name + "'; this node runs "
+                                    + names(all.stream()
+                                            .filter(Candidate::isHere)
+                                            .toList())
+                            : names(found) + " does not run on this node but on " + nodes(found)
+                                    + ": redeploy it there. To start a stopped copy here, run your command without redeploy");
+        }
+        return new RedeployAffectedBackends(
+                name, own, here.isEmpty() ? List.of() : here.getFirst().routers(), leftOut);
+    }
+
+    private static boolean runsOnlyElsewhere(ServiceJson.Service service) {
+        return !service.backends().isEmpty() && service.backends().stream().noneMatch(ServiceJson.Backend::local);
+    }
+
+    private static List<Candidate> candidates(
+            List<ServiceJson.Service> services, List<DiscoveredJson.Application> applications) {
+        List<Candidate> all = new ArrayList<>();
+        Set<String> taken = new TreeSet<>();
+        for (DiscoveredJson.Application application : applications) {
+            List<String> names = new ArrayList<>(application.services());
+            names.add(application.name());
+            application.routers().forEach(router -> names.addAll(List.of(router, router.replaceFirst("@.*", ""))));
+            taken.addAll(application.services());
+            all.add(new Candidate(
+                    names,
+                    services.stream()
+                            .filter(service -> application.services().contains(service.name()))
+                            .toList(),
+                    application.routers()));
+        }
+        services.stream()
+                .filter(service -> !taken.contains(service.name()))
+                .forEach(service -> all.add(new Candidate(
+                        Stream.concat(Stream.of(service.name()), service.aliases().stream())
+                                .toList(),
+                        List.of(service),
+                        List.of())));
+        return all;
+    }
+
+    private static String names(List<Candidate> candidates) {
+        List<String> names = candidates.stream()
+                .flatMap(one -> one.services().stream())
+                .map(ServiceJson.Service::name)
+                .distinct()
+                .toList();
+        return names.isEmpty()
+                ? "nothing"
+                : names.stream().limit(MAX_SHOWN).collect(Collectors.joining(", "))
+                        + (names.size() > MAX_SHOWN ? " and " + (names.size() - MAX_SHOWN) + " more" : "");
+    }
+
+    private static String nodes(List<Candidate> candidates) {
+        return candidates.stream()
+                .flatMap(one -> one.services().stream())
+                .flatMap(service -> service.backends().stream())
+                .map(ServiceJson.Backend::node)
+                .distinct()
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Returns the name by which the backend is drained. */
+    static String id(ServiceJson.Backend backend) {
+        return backend.service() + "/" + backend.backend();
+    }
+
+    /** Returns the target's backends on this node. */
+    List<ServiceJson.Backend> backends() {
+        return services.stream()
+                .flatMap(service -> service.backends().stream())
+                .filter(ServiceJson.Backend::local)
+                .toList();
+    }
+
+    /** Returns the services that only this node serves now. Their clients would get errors during the replacement. */
+    List<String> alone() {
+        return services.stream()
+                .filter(service -> service.primary().isEmpty())
+                .filter(service -> service.backends().stream()
+                        .noneMatch(backend -> !backend.local()
+                                && backend.up()
+                                && backend.state().equals("ready")))
+                .map(ServiceJson.Service::name)
+                .toList();
+    }
+
+    /** Returns the other nodes that serve the target's services during the replacement. */
+    List<String> others() {
+        return services.stream()
+                .flatMap(service -> service.backends().stream())
+                .filter(backend -> !backend.local() && backend.up())
+                .map(ServiceJson.Backend::node)
+                .distinct()
+                .toList();
+    }
+}

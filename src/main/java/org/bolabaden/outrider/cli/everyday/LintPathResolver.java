@@ -1,0 +1,79 @@
+package org.bolabaden.outrider.cli.everyday;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.load.ConfigFileKind;
+import org.bolabaden.outrider.config.registry.load.advice.SecretPaths;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+
+/** Finds the configuration that {@code outrider lint} checks for the path that it was given. */
+final class LintPathResolver {
+    private LintPathResolver() {}
+
+    /**
+     * Returns the files to check. An included file, a template or a secret means something only as a part of its configuration, so
+     * that whole configuration is checked.
+     *
+     * @param configured the value of {@code --config}
+     */
+    static ConfigurationDirectory of(Path given, Path configured) {
+        if (Files.isDirectory(given)
+                || (!Files.exists(given) && !given.toString().matches(".*\\.ya?ml"))) {
+            return directory(given);
+        }
+        Stream<Path> above = Stream.iterate(
+                given.toAbsolutePath().normalize(),
+                path -> path.getNameCount() > 0,
+                path -> path.resolve("..").normalize());
+        return Stream.concat(Stream.of(configured), above)
+                .filter(place -> Stream.of(ConfigFileKind.values()).anyMatch(kind -> Files.exists(kind.in(place))))
+                .map(LintPathResolver::directory)
+                .filter(files -> hasPart(files, given))
+                .findFirst()
+                .orElseGet(() -> alone(given));
+    }
+
+    private static ConfigurationDirectory directory(Path path) {
+        return new ConfigurationDirectory(path, System.getenv());
+    }
+
+    private static ConfigurationDirectory alone(Path file) {
+        if (String.valueOf(file.getFileName()).matches("haproxy.*\\.cfg|(docker-)?compose\\.ya?ml")) {
+            throw new IllegalArgumentException(file + " is not one of Outrider's files; 'outrider import " + file
+                    + "' prints a services.yaml for it");
+        }
+        return ConfigurationDirectory.ofFile(file, System.getenv());
+    }
+
+    private static boolean hasPart(ConfigurationDirectory files, Path file) {
+        try {
+            NodeSettings settings = files.settings();
+            if (Stream.of(settings.source(), files.watcherFile(), files.distributionFile())
+                    .anyMatch(own -> isSame(own, file))) {
+                return false;
+            }
+            List<Path> parts = new ArrayList<>(List.of(Path.of(files.location(), "secrets.env")));
+            files.lint(
+                    registry -> parts.addAll(SecretPaths.of(settings, registry).values()));
+            parts.addAll(files.watched());
+            settings.templates().forEach(template -> parts.add(Path.of(template.input())));
+            return parts.stream().anyMatch(part -> isSame(part, file));
+        } catch (ConfigurationException partsUnknown) {
+            return false;
+        }
+    }
+
+    private static boolean isSame(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException missing) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package org.bolabaden.outrider.cli.terminal;
+
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Standard output or standard error of a command. All output passes through this class, which escapes hidden characters
+ * except for Outrider's own control sequences.
+ */
+public final class SanitizedCommandOutput extends PrintWriter {
+    private final Writer target;
+    private final TrustedAnsiCodes codes;
+
+    public SanitizedCommandOutput(OutputStream stream, TrustedAnsiCodes codes) {
+        this(new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8)), codes);
+    }
+
+    private SanitizedCommandOutput(Writer target, TrustedAnsiCodes codes) {
+        super(new Printable(target, codes), true);
+        this.target = target;
+        this.codes = codes;
+    }
+
+    TrustedAnsiCodes codes() {
+        return codes;
+    }
+
+    /** Writes a file's content without escaping. Use it only when the output is not a terminal. */
+    void exactly(String content) {
+        flush();
+        try {
+            target.write(content);
+        } catch (IOException closed) {
+            throw new UncheckedIOException(closed);
+        }
+    }
+
+    /** Escapes hidden characters. No buffer precedes this writer, so a control sequence never arrives in two pieces. */
+    private static final class Printable extends Writer {
+        private final Writer target;
+        private final TrustedAnsiCodes codes;
+
+        Printable(Writer target, TrustedAnsiCodes codes) {
+            this.target = target;
+            this.codes = codes;
+        }
+
+        @Override
+        public void write(char[] text, int offset, int length) throws IOException {
+            target.write(codes.written(new String(text, offset, length)));
+        }
+
+        @Override
+        public void write(String text, int offset, int length) throws IOException {
+            target.write(codes.written(text.substring(offset, offset + length)));
+        }
+
+        @Override
+        public void flush() throws IOException {
+            target.flush();
+        }
+
+        @Override
+        public void close() throws IOException {
+            target.close();
+        }
+    }
+}

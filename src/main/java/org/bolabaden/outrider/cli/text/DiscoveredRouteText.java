@@ -1,0 +1,33 @@
+package org.bolabaden.outrider.cli.text;
+
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
+import org.bolabaden.outrider.report.api.json.DiscoveredJson;
+
+/** Describes a route that containers' labels have brought. */
+public final class DiscoveredRouteText {
+    private DiscoveredRouteText() {}
+
+    /**
+     * Describes a route: the nodes that offer it, since when, its rule, and the nodes that run a different application
+     * under the same name.
+     */
+    public static String origin(DiscoveredJson.Route route) {
+        return "from " + String.join(", ", route.nodes()) + " since "
+                + route.since().truncatedTo(ChronoUnit.SECONDS)
+                + " by " + route.rule()
+                + route.copies().map(word -> ", " + word).orElse("")
+                + guard(route)
+                + (route.apart().isEmpty()
+                        ? ""
+                        : "; " + String.join(", ", route.apart()) + " has another application under the same host name");
+    }
+
+    private static String guard(DiscoveredJson.Route route) {
+        if (route.guard().equals(Optional.of(GuardMiddlewareKind.LOGIN.word()))) {
+            return ", behind authentication";
+        }
+        return route.login() ? ", behind a plugin or another access check" : "";
+    }
+}

@@ -1,0 +1,288 @@
+package org.bolabaden.outrider.config.distribution;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.load.RegistryWatcher.Patience;
+import org.bolabaden.outrider.config.registry.running.RegistryReloadStage;
+import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/**
+ * Pulls the registry at its interval and on request, and reports each fault once and its end. {@link RegistryReloadStage}
+ * decides whether the pulled files take effect, as for any change of the files.
+ */
+public final class GitPollingStage implements Stage {
+    /** How long a caller waits for a requested fetch. It is shorter than the time that clients of the API wait. */
+    static final Duration LONGEST_FETCH = Duration.ofSeconds(20);
+
+    private static final Duration SLICE = Duration.ofSeconds(5);
+    // The thread counts as stuck if one round takes longer. A fetch runs up to twenty git commands of up to ten minutes
+    // each.
+    private static final Duration LONGEST_TURN = Duration.ofHours(4);
+
+    private final ConfigurationDirectory files;
+    private final GitBranchPuller pull;
+    private final Runnable changed;
+    private final EventSink events;
+    private final InstantSource clock;
+    private final RunRequestCoalescer rounds = new RunRequestCoalescer();
+    private final PeriodicWorker worker;
+    private final AtomicLong updated = new AtomicLong();
+    private final AtomicLong unchanged = new AtomicLong();
+    private final AtomicLong failed = new AtomicLong();
+    private volatile RegistryDistributionSettings settings = RegistryDistributionSettings.NONE;
+    private volatile Optional<FetchException> error = Optional.empty();
+    private volatile Optional<Instant> lastSuccess;
+    private volatile Set<Path> conflicts = Set.of();
+    // When the last fetch began. Only the stage's thread uses this field.
+    private Optional<Deadline> lastFetch = Optional.empty();
+
+    /** An action that reads configuration files. */
+    @FunctionalInterface
+    public interface Reading<T> {
+        T read() throws ConfigurationException;
+    }
+
+    /**
+     * Creates the stage. If a repository is configured and nothing has been fetched yet, it tries one fetch before it
+     * returns.
+     *
+     * @param changed is run on the stage's thread when a new commit has arrived, so not for that first fetch
+     */
+    public GitPollingStage(
+            ConfigurationDirectory files, Path stateDir, Runnable changed, EventSink events, InstantSource clock) {
+        this.files = files;
+        this.changed = changed;
+        this.pull = new GitBranchPuller(RegistryDistributionSettings.home(stateDir), System.getenv());
+        this.events = events;
+        this.clock = clock;
+        this.worker = new PeriodicWorker(
+                "distribution",
+                LONGEST_TURN,
+                SLICE,
+                Duration.ofSeconds(1),
+                this::turn,
+                bug -> failed(FetchException.failed("reading the files failed: " + bug)));
+        this.lastSuccess = pull.here().map(GitBranchPuller.Here::at);
+        read();
+        if (settings.git().isPresent() && pull.here().isEmpty()) {
+            rounds.run(() -> fetch(() -> {}));
+        }
+    }
+
+    /**
+     * Runs a reading that depends on the fetched files.
+     *
+     * @throws ConfigurationException the reading's mistakes, plus the last fetch error as their possible cause
+     */
+    public <T> T explaining(Reading<T> reading) throws ConfigurationException {
+        try {
+            return reading.read();
+        } catch (ConfigurationException mistakes) {
+            if (error.isEmpty()) {
+                throw mistakes;
+            }
+            List<ConfigurationError> all = new ArrayList<>(mistakes.errors());
+            all.add(new ConfigurationError(
+                    files.distributionFile(), 1, 1, error.get().reason()));
+            throw new ConfigurationException(all);
+        }
+    }
+
+    /** Starts the thread, which fetches at once. */
+    @Override
+    public void start() {
+        rounds.ask();
+        worker.start();
+    }
+
+    @Override
+    public Stream<ThreadHeartbeat> heartbeats() {
+        return Stream.of(worker.heartbeat());
+    }
+
+    /** Reads distribution.yaml again after a change of the files, and fetches if its settings have changed. */
+    public void reconsider() {
+        RegistryDistributionSettings before = settings;
+        read();
+        if (!settings.equals(before)) {
+            ask();
+        }
+    }
+
+    /** Fetches now and waits at most 20 s for the result. Does nothing if no repository is configured. */
+    public void lookNow() {
+        if (settings.git().isEmpty()) {
+            return;
+        }
+        try {
+            rounds.await(ask(), LONGEST_FETCH);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns how long the file watcher waits for a change to finish, which depends on the method of distribution. */
+    public Patience settleTime() {
+        return settings.method().writesUnderUs() ? Patience.TRANSFERRED : Patience.PLAIN;
+    }
+
+    /** Returns whether the registry is distributed between peers. */
+    public boolean isByPeers() {
+        return settings.method() == RegistryDistributionSettings.Method.PEERS;
+    }
+
+    public DistributionStatus status() {
+        Optional<GitBranchPuller.Here> here = settings.git().flatMap(git -> pull.here());
+        return new DistributionStatus(
+                settings.method(),
+                settings.git().map(RegistryDistributionSettings.Git::branch),
+                here.map(GitBranchPuller.Here::commit),
+                here.map(GitBranchPuller.Here::at),
+                error.map(FetchException::reason),
+                conflicts.stream().map(Path::toString).toList());
+    }
+
+    /**
+     * Returns when the repository was last fetched without a fault. It is empty if never, or if no repository is
+     * configured.
+     */
+    Optional<Instant> lastSuccess() {
+        return settings.git().flatMap(git -> lastSuccess);
+    }
+
+    /** Returns the number of fetches by result. */
+    Map<String, Long> looks() {
+        return Map.of("updated", updated.get(), "unchanged", unchanged.get(), "failed", failed.get());
+    }
+
+    private void read() {
+        try {
+            settings = files.distribution().orElse(RegistryDistributionSettings.NONE);
+        } catch (ConfigurationException mistakes) {
+            // The registry's load reports the mistakes. Until they are fixed, the previous settings stay in force.
+        }
+        if (settings.git().isEmpty()) {
+            error = Optional.empty();
+        }
+    }
+
+    private long ask() {
+        long round = rounds.ask();
+        worker.wake();
+        return round;
+    }
+
+    private Duration turn() {
+        lookForConflicts();
+        if (rounds.isAsked() || !untilDue().isPositive()) {
+            lastFetch = Optional.of(Deadline.now());
+            rounds.run(() -> fetch(changed));
+        }
+        Duration left = untilDue();
+        return left.compareTo(SLICE) < 0 ? left : SLICE;
+    }
+
+    private Duration untilDue() {
+        return settings.git()
+                .map(git -> lastFetch
+                        .map(last -> last.plus(git.interval()).remaining())
+                        .orElse(Duration.ZERO))
+                .orElse(SLICE);
+    }
+
+    private void fetch(Runnable onCommit) {
+        settings.git().ifPresent(wanted -> {
+            try {
+                succeeded(pull.look(wanted), wanted, onCommit);
+            } catch (FetchException fault) {
+                failed(fault);
+            } catch (RuntimeException | Error broken) {
+                failed(FetchException.failed("reading the repository failed: " + broken));
+            }
+        });
+    }
+
+    private void succeeded(GitBranchPuller.Look look, RegistryDistributionSettings.Git wanted, Runnable onCommit) {
+        lastSuccess = Optional.of(clock.instant());
+        Optional<FetchException> was = error;
+        error = Optional.empty();
+        String now = GitBranchPuller.shortened(look.commit());
+        switch (look) {
+            case GitBranchPuller.Look.Same same -> {
+                unchanged.incrementAndGet();
+                if (was.isPresent()) {
+                    events.emit(
+                            Event.info("registry_fetched").change(now, now).reason("the repository can be read again"));
+                }
+            }
+            case GitBranchPuller.Look.Fetched fetched -> {
+                updated.incrementAndGet();
+                report(fetched, wanted);
+                onCommit.run();
+            }
+        }
+    }
+
+    private void report(GitBranchPuller.Look.Fetched fetched, RegistryDistributionSettings.Git wanted) {
+        String from = fetched.before().map(GitBranchPuller::shortened).orElse("none");
+        String to = GitBranchPuller.shortened(fetched.commit());
+        String branch = "branch " + wanted.branch();
+        if (fetched.rewound()) {
+            events.emit(Event.warn("registry_rewound")
+                    .change(from, to)
+                    .reason(branch + " was rewritten: " + from + " is not among the last commits before " + to));
+        }
+        events.emit(Event.info("registry_fetched").change(from, to).reason(branch));
+    }
+
+    private void failed(FetchException failure) {
+        failed.incrementAndGet();
+        if (!error.map(FetchException::fault).equals(Optional.of(failure.fault()))) {
+            events.emit(Event.warn("registry_fetch_failed")
+                    .reason(failure.reason()
+                            + pull.here()
+                                    .map(here -> "; commit " + GitBranchPuller.shortened(here.commit()) + " stays checked out")
+                                    .orElse("")));
+        }
+        error = Optional.of(failure);
+    }
+
+    private void lookForConflicts() {
+        Set<Path> now = files.conflicts();
+        if (!now.equals(conflicts)) {
+            events.emit(
+                    now.isEmpty()
+                            ? Event.info("registry_conflict_ended").reason("the edit conflict is resolved: no conflict copy is left")
+                            : Event.warn("registry_conflict")
+                                    .reason(now + ": two nodes changed the same file, and the losing edit is in"
+                                            + " this conflict copy, which Outrider ignores; merge it into the"
+                                            + " original and delete the copy"));
+        }
+        conflicts = now;
+    }
+
+    /** Aborts a running fetch and stops the thread. */
+    @Override
+    public void close() {
+        pull.close();
+        worker.close();
+    }
+}

@@ -1,0 +1,153 @@
+package org.bolabaden.outrider.config.registry.load.checks;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
+import org.bolabaden.outrider.config.registry.checks.ExpectedHeaderValue;
+import org.bolabaden.outrider.config.registry.checks.Regex;
+import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
+import org.bolabaden.outrider.config.registry.checks.TcpExpectation;
+import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
+import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
+import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.Inheritable;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.Yaml;
+
+/** Describes {@code expect:}, which is a mapping for checks over HTTP and a text for those over TCP. */
+final class ExpectedResponseSchema {
+    /** What an error message says is expected of a key whose text stands for bytes. */
+    static final String BYTES =
+            "a text of 1 to " + EscapedBytes.MAX + " bytes, with \\r, \\n, \\t, \\\\ and \\xHH for special bytes";
+
+    private static final HttpStatusCodesSchema CODES = new HttpStatusCodesSchema();
+    private static final Key<HttpStatusRanges> STATUS = Key.optional(
+            "status",
+            CODES,
+            HttpStatusRanges.DEFAULT,
+            "The status codes that pass. Default for a check that sets only timings: 200-499.");
+    private static final Key<String> BODY = Key.optional(
+            "body",
+            ScalarSchemas.text("an expected body", "text of 1 to 1024 characters", 1024),
+            "A text that the first 64 KiB of the body contain.");
+    private static final Key<Regex> BODY_REGEX = Key.optional(
+            "body_regex",
+            ScalarSchemas.text(
+                            "a regular expression", "an RE2 expression of 1 to " + Regex.MAX + " characters", Regex.MAX)
+                    .map(Regex::new),
+            "An RE2 expression that matches somewhere in the first 64 KiB of the body.");
+    private static final Key<Map<String, ExpectedHeaderValue>> HEADERS = Key.optional(
+            "headers", HeadersSchema.EXPECTED_ONES, "Required response headers: the exact value, or ~ and an RE2 expression.");
+    private static final Key<Map<String, String>> JSON = Key.optional(
+            "json", HeadersSchema.JSON, "Values in a JSON body of at most 64 KiB, by JSON pointer: {/status: UP}.");
+    private static final Key<Map<String, ExpectedHeaderValue>> IDENTITY = Key.optional(
+            "identity",
+            HeadersSchema.EXPECTED_ONES,
+            "Headers that identify the service. If they differ, the check fails as wrong_service.");
+
+    /**
+     * The decoded value of {@code expect:}. {@code 200} is a status for an HTTP check, and a text for a TCP check.
+     *
+     * @param http the keys of the mapping; empty if the value does not fit an HTTP check
+     * @param tcp the expected text; empty if the value does not fit a TCP check
+     */
+    record Expected(Optional<DecodedValues> http, Optional<TcpExpectation> tcp) implements Inheritable {
+        @Override
+        public Object over(Object far) {
+            return far instanceof Expected other
+                    ? new Expected(
+                            http.map(near -> other.http.orElse(DecodedValues.NONE).under(near))
+                                    .or(other::http),
+                            tcp.or(other::tcp))
+                    : this;
+        }
+    }
+
+    private static final ScalarSchema<Expected> IN_A_WORD = ScalarSchema.text(
+                    "a text to expect",
+                    BYTES + ", or a tilde and an RE2 expression",
+                    TcpExpectation::parse,
+                    schema -> schema.put("minLength", 1).put("maxLength", 4 * EscapedBytes.MAX))
+            .neverShown()
+            .map(text -> new Expected(Optional.empty(), Optional.of(text)));
+    private static final FixedKeyMappingSchema<Expected> IN_FULL = FixedKeyMappingSchema.of(
+            "a mapping such as {status: 200, body: ok}",
+            List.of(STATUS, BODY, BODY_REGEX, HEADERS, JSON, IDENTITY),
+            fields -> new Expected(Optional.of(fields), Optional.empty()));
+    private static final Schema<Expected> EITHER =
+            new ScalarOrMappingSchema<>(IN_A_WORD, IN_FULL).then((written, where) -> Optional.of(withStatus(written)));
+
+    /** Accepts a mapping, a single value, or for HTTP a list of status codes. */
+    private static final Schema<Expected> ANY = new Schema<>() {
+        @Override
+        public Optional<Expected> decode(Yaml value, DecodeContext where) {
+            return value instanceof Yaml.Sequence
+                    ? CODES.located().decode(value, where).map(codes -> status(codes, Optional.empty()))
+                    : EITHER.decode(value, where);
+        }
+
+        @Override
+        public ObjectNode schema() {
+            ObjectNode schema = EITHER.schema();
+            CODES.schema().withArray("anyOf").forEach(schema.withArray("anyOf")::add);
+            return schema;
+        }
+
+        @Override
+        public String expected() {
+            return EITHER.expected();
+        }
+    };
+
+    static final Key<Expected> KEY = Key.optional(
+            "expect",
+            ANY,
+            "What the answer must be. http: the keys below, or the status alone (200). tcp: a text, or ~ and an RE2"
+                    + " expression.");
+
+    private ExpectedResponseSchema() {}
+
+    private static Expected status(Located<HttpStatusRanges> codes, Optional<TcpExpectation> text) {
+        return new Expected(Optional.of(DecodedValues.of(STATUS, codes)), text);
+    }
+
+    /** If the expected text also parses as status codes, adds those for an HTTP check. */
+    private static Expected withStatus(Located<Expected> written) {
+        if (written.value().tcp().orElse(null) instanceof TcpExpectation.Containing plain) {
+            try {
+                HttpStatusRanges codes = HttpStatusRanges.parse(plain.octets().latin1());
+                return status(
+                        new Located<>(codes, written.place(), written.path()),
+                        written.value().tcp());
+            } catch (IllegalArgumentException noCodes) {
+                return written.value();
+            }
+        }
+        return written.value();
+    }
+
+    /**
+     * Returns what the response to an HTTP check must have.
+     *
+     * @param usual the status codes that pass if none are configured
+     */
+    static Check.Http.Expectation overHttp(DecodedValues check, HttpStatusRanges usual) {
+        DecodedValues expected = check.get(KEY).flatMap(Expected::http).orElse(DecodedValues.NONE);
+        return new Check.Http.Expectation(
+                expected.get(STATUS).orElse(usual),
+                expected.get(BODY),
+                expected.get(BODY_REGEX),
+                expected.get(HEADERS).orElse(Map.of()),
+                expected.get(JSON).orElse(Map.of()),
+                expected.get(IDENTITY).orElse(Map.of()));
+    }
+}

@@ -1,0 +1,40 @@
+package org.bolabaden.outrider.config.registry.load.checks;
+
+import java.time.Duration;
+import java.util.List;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+
+/** Describes the keys of a check of a TLS handshake. */
+final class TlsHandshakeCheckSchema implements CheckKind {
+    private static final Key<Duration> MIN_VALIDITY = Key.optional(
+            "min_validity",
+            ScalarSchemas.duration("0s", "365d"),
+            Duration.ZERO,
+            "How much longer the certificate must be valid.");
+
+    @Override
+    public String word() {
+        return "tls";
+    }
+
+    @Override
+    public List<Key<?>> keys() {
+        return List.of(MIN_VALIDITY, TlsOptionsSchema.TLS);
+    }
+
+    @Override
+    public void verify(DecodedValues own, ErrorCollector mistakes) {
+        own.located(TlsOptionsSchema.TLS)
+                .filter(tls -> !tls.value().wanted())
+                .ifPresent(off -> mistakes.add(off, "a check of type tls needs TLS, expected true or TLS settings"));
+    }
+
+    @Override
+    public Check build(Check.Common common, DecodedValues own) {
+        return new Check.Tls(common, own.value(MIN_VALIDITY), own.get(TlsOptionsSchema.TLS));
+    }
+}

@@ -1,0 +1,57 @@
+package org.bolabaden.outrider.config.registry.load.checks;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
+import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
+
+/** Describes {@code tls:} of a check, which is either true or false, or a mapping of settings. */
+public final class TlsOptionsSchema {
+    private static final Key<Path> CA =
+            FilePathSchemas.limited("ca", "PEM file with the CAs to trust. Default: same as for proxied traffic.");
+    private static final Key<String> SERVER_NAME = Key.optional(
+            "server_name",
+            ScalarSchemas.HOST,
+            "The server name to send (SNI) and verify. Default: same as for proxied traffic.");
+    private static final Key<Path> CERTIFICATE =
+            FilePathSchemas.limited("certificate", "PEM file with the client certificate and its chain.");
+    private static final Key<Path> KEY = FilePathSchemas.limited(
+            "key", "PEM file with the private key (PKCS#8 or PKCS#1, not encrypted). Default: the certificate's file.");
+    private static final FixedKeyMappingSchema<HealthCheckTlsSettings> IN_FULL = FixedKeyMappingSchema.of(
+            "a mapping with ca, server_name, certificate or key",
+            List.of(CA, SERVER_NAME, CERTIFICATE, KEY),
+            fields -> new HealthCheckTlsSettings(
+                    true, fields.get(CA), fields.get(SERVER_NAME), credentials(fields, CERTIFICATE, KEY)));
+
+    public static final Schema<HealthCheckTlsSettings> FORM = new ScalarOrMappingSchema<>(
+            ScalarSchemas.truth("a TLS setting")
+                    .map(wanted -> wanted ? HealthCheckTlsSettings.ON : HealthCheckTlsSettings.OFF),
+            IN_FULL);
+    static final Key<HealthCheckTlsSettings> TLS = Key.optional(
+            "tls",
+            FORM,
+            "Enables or configures TLS. Default: same as the traffic for http checks, off" + " for tcp and redis.");
+
+    private TlsOptionsSchema() {}
+
+    /**
+     * Reads a certificate and its private key, which may be in the same file. A key without a certificate is reported
+     * as a mistake.
+     */
+    public static Optional<HealthCheckTlsSettings.Credentials> credentials(
+            DecodedMapping fields, Key<Path> certificate, Key<Path> key) {
+        if (fields.has(key) && !fields.has(certificate)) {
+            fields.error("'" + certificate.name() + "' is missing, expected the certificate that belongs to 'key'");
+        }
+        return fields.get(certificate)
+                .map(file -> new HealthCheckTlsSettings.Credentials(
+                        file, fields.get(key).orElse(file)));
+    }
+}

@@ -1,0 +1,123 @@
+package org.bolabaden.outrider.config.registry.load.services;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.UpstreamTls;
+import org.bolabaden.outrider.config.registry.BackendProtocol;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedSchema;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
+
+/**
+ * Describes the protocol for a service's backends. Traffic and checks use the same protocol, whichever of them it is
+ * configured for.
+ */
+final class BackendProtocolSchema {
+    /** The protocols for backends: HTTP/1.1 and HTTP/2, each with and without TLS. */
+    enum Protocol {
+        HTTP,
+        HTTPS,
+        H2C,
+        H2;
+
+        boolean isTls() {
+            return this == HTTPS || this == H2;
+        }
+
+        boolean isHttp2() {
+            return this == H2C || this == H2;
+        }
+    }
+
+    static final Key<Protocol> PROTOCOL = Key.optional(
+            "protocol",
+            ScalarSchemas.word("a protocol", Protocol.class),
+            "The protocol towards the backends. Default: the health check's protocol.");
+    static final Key<Integer> SEND_PROXY = Key.optional(
+            "send_proxy",
+            ScalarSchemas.word("a version of the PROXY protocol", List.of(1, 2), version -> "v" + version),
+            "Speak the PROXY protocol to backends.");
+
+    private static final Key<Path> CA = Key.optional(
+            "ca",
+            PermissionCheckedSchema.file(FilePathSchemas.PLAIN_FORM),
+            "PEM file with the CAs to trust, instead of the system's.");
+    private static final Key<String> SERVER_NAME = Key.optional(
+            "server_name",
+            ScalarSchemas.HOST,
+            "The server name to send (SNI) and verify, instead of the" + " URL's host.");
+    private static final Key<Boolean> VERIFY =
+            ScalarSchemas.flag("verify", true, "If false, any certificate is accepted.");
+    static final Key<DecodedValues> TLS = Key.optional(
+            "tls",
+            FixedKeyMappingSchema.of("a mapping with ca or server_name", List.of(CA, SERVER_NAME, VERIFY), fields -> {
+                if (!fields.value(VERIFY)) {
+                    fields.error(CA, "is ignored with 'verify: false', expected one of the two");
+                }
+                return fields;
+            }),
+            "How the certificates of https backends are verified.");
+
+    private BackendProtocolSchema() {}
+
+    /** Returns the protocol for a service's backends. What is not configured is taken from the service's check. */
+    static BackendProtocol of(RawService service, Check check) {
+        DecodedValues keys = service.keys();
+        Optional<Protocol> written = keys.get(PROTOCOL);
+        BackendProtocol wire = new BackendProtocol(
+                written.map(Protocol::isTls)
+                        .orElseGet(() -> checkedByTls(service, check).isPresent()),
+                keys.get(TLS).orElse(DecodedValues.NONE).value(VERIFY),
+                written.map(Protocol::isHttp2)
+                        .orElseGet(() -> checksOfTrafficPort(service, check).anyMatch(Check::speaksHttp2)),
+                keys.get(SEND_PROXY).orElse(0),
+                keys.list(SiteSchema.HOSTS).stream().findFirst().map(host -> HostPattern.sample(host.value())));
+        return wire.equals(BackendProtocol.PLAIN) ? BackendProtocol.PLAIN : wire;
+    }
+
+    /**
+     * Returns how the backends' certificates are verified: as configured, else as the check does, else by the name that
+     * clients ask for.
+     */
+    static UpstreamTls tls(RawService service, Check check, BackendProtocol wire) {
+        DecodedValues written = service.keys().get(TLS).orElse(DecodedValues.NONE);
+        boolean direct = wire.tls()
+                && service.keys().list(ServiceSchema.BACKENDS).stream()
+                        .allMatch(backend -> backend.value().url().isEmpty());
+        Optional<Check> checked = direct ? checkedByTls(service, check) : Optional.empty();
+        Optional<String> name = written.get(SERVER_NAME)
+                .or(() -> checked.flatMap(Check::tls).flatMap(HealthCheckTlsSettings::serverName))
+                .or(() -> checked.flatMap(Check::askedHost));
+        return new UpstreamTls(
+                written.get(CA).or(() -> checked.flatMap(Check::tls).flatMap(HealthCheckTlsSettings::ca)),
+                direct && checked.isEmpty()
+                        ? name.or(wire::host)
+                                .or(() -> Optional.of(service.name().value().value()))
+                        : name);
+    }
+
+    private static Optional<Check> checkedByTls(RawService service, Check check) {
+        return checksOfTrafficPort(service, check)
+                .filter(one -> one.tls().filter(HealthCheckTlsSettings::wanted).isPresent())
+                .findFirst();
+    }
+
+    /**
+     * Returns the checks that go to the traffic's port, and so show its protocol. A tcp service has none, because its
+     * clients choose the protocol.
+     */
+    private static Stream<Check> checksOfTrafficPort(RawService service, Check check) {
+        return (check instanceof Check.Several several ? several.parts().stream() : Stream.of(check))
+                .filter(one ->
+                        service.section() == ServicesYamlSection.HTTP && !one.common().elsewhere());
+    }
+}

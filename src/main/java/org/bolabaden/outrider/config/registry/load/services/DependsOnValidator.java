@@ -1,0 +1,113 @@
+package org.bolabaden.outrider.config.registry.load.services;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
+import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
+import org.bolabaden.outrider.config.registry.yaml.DuplicateNameChecker;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
+
+/** Reports mistakes in {@code depends_on}: unknown names, a service that depends on itself, cycles. */
+final class DependsOnValidator {
+    private final Map<ServiceName, List<Located<ServiceName>>> parents = new LinkedHashMap<>();
+    private final ErrorCollector mistakes;
+
+    private DependsOnValidator(List<RawService> services, ErrorCollector mistakes) {
+        this.mistakes = mistakes;
+        services.forEach(service ->
+                parents.putIfAbsent(service.name().value(), service.keys().list(ServiceSchema.DEPENDS_ON)));
+    }
+
+    static void check(List<RawService> services, ErrorCollector mistakes) {
+        DependsOnValidator dependencies = new DependsOnValidator(services, mistakes);
+        dependencies.parents.forEach(dependencies::checkNames);
+        dependencies.checkCycles();
+    }
+
+    private void checkNames(ServiceName service, List<Located<ServiceName>> named) {
+        DuplicateNameChecker once = new DuplicateNameChecker("duplicate dependency", mistakes);
+        for (Located<ServiceName> parent : named) {
+            if (parent.value().equals(service)) {
+                mistakes.add(
+                        parent,
+                        ConfigExcerptRedactor.name(service.value()) + " depends on itself, expected another service");
+            } else if (!parents.containsKey(parent.value())) {
+                List<String> known =
+                        parents.keySet().stream().map(ServiceName::value).toList();
+                String remedy = SpellingSuggester.of(parent.value().value(), known)
+                        .map(near -> "did you mean '" + near + "'?")
+                        .orElse("expected the name of a service");
+                mistakes.add(
+                        parent,
+                        "no service "
+                                + ConfigExcerptRedactor.name(parent.value().value()) + ", " + remedy);
+            } else {
+                once.claim(parent.value(), parent);
+            }
+        }
+    }
+
+    /**
+     * Searches for cycles depth first, without recursion, because a chain may be as long as the registry. Each
+     * dependency that closes a cycle is reported once.
+     */
+    private void checkCycles() {
+        Set<ServiceName> done = new HashSet<>();
+        for (ServiceName root : parents.keySet()) {
+            Deque<ServiceName> path = new ArrayDeque<>();
+            Map<ServiceName, Iterator<Located<ServiceName>>> open = new HashMap<>();
+            enter(root, path, open, done);
+            while (!path.isEmpty()) {
+                ServiceName here = path.getLast();
+                Iterator<Located<ServiceName>> left =
+                        open.getOrDefault(here, List.<Located<ServiceName>>of().iterator());
+                if (!left.hasNext()) {
+                    path.removeLast();
+                    open.remove(here);
+                    done.add(here);
+                    continue;
+                }
+                Located<ServiceName> parent = left.next();
+                if (open.containsKey(parent.value()) && !parent.value().equals(here)) {
+                    mistakes.add(
+                            parent,
+                            "the services depend on each other: " + cycle(path, parent.value())
+                                    + ", expected no cycle");
+                } else {
+                    enter(parent.value(), path, open, done);
+                }
+            }
+        }
+    }
+
+    private void enter(
+            ServiceName service,
+            Deque<ServiceName> path,
+            Map<ServiceName, Iterator<Located<ServiceName>>> open,
+            Set<ServiceName> done) {
+        List<Located<ServiceName>> named = parents.get(service);
+        if (named != null && !done.contains(service) && !open.containsKey(service)) {
+            path.addLast(service);
+            open.put(service, named.iterator());
+        }
+    }
+
+    private static String cycle(Deque<ServiceName> path, ServiceName back) {
+        List<String> names = new ArrayList<>(path.stream()
+                .dropWhile(name -> !name.equals(back))
+                .map(name -> ConfigExcerptRedactor.part(name.value()))
+                .toList());
+        names.add(ConfigExcerptRedactor.part(back.value()));
+        return String.join(" → ", names);
+    }
+}

@@ -1,0 +1,131 @@
+package org.bolabaden.outrider.config.registry.load.services;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.NodeLookup;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.Site;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
+import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.DuplicateNameChecker;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+
+/**
+ * Checks that each request and each connection matches only one service, and that services which share a host or a port
+ * have compatible settings.
+ */
+final class ServiceOverlapValidator {
+    private final ErrorCollector mistakes;
+    private final DuplicateNameChecker names;
+    private final DuplicateNameChecker hosts;
+    private final DuplicateNameChecker paths;
+    private final DuplicateNameChecker ports;
+    private final DuplicateNameChecker serverNames;
+    private final Map<Object, Service> first = new HashMap<>();
+
+    ServiceOverlapValidator(ErrorCollector mistakes) {
+        this.mistakes = mistakes;
+        this.names = new DuplicateNameChecker("duplicate name of a service", mistakes);
+        this.hosts = new DuplicateNameChecker("duplicate host", mistakes);
+        this.paths = new DuplicateNameChecker("duplicate path at the host", mistakes);
+        this.ports = new DuplicateNameChecker("duplicate port", mistakes);
+        this.serverNames = new DuplicateNameChecker("duplicate name at this port", mistakes);
+    }
+
+    /**
+     * Reports services that conflict over a name, host, path or port. All service names are registered first, so that a
+     * clash between a name and an alias is reported at the alias.
+     */
+    void claim(List<RawService> services) {
+        Set<String> partly = new HashSet<>();
+        for (RawService service : services) {
+            String name = NodeLookup.lower(service.name().value().value());
+            boolean own = names.claim(name, service.name());
+            if (service.keys().has(SiteSchema.HOSTS)
+                    || !SiteSchema.paths(service.keys()).isEmpty()) {
+                partly.add(name);
+            }
+            if (own && !service.keys().has(SiteSchema.HOSTS)) {
+                claimPaths(service, name, service.name());
+            }
+        }
+        services.forEach(service -> claimHosts(service, partly));
+        services.forEach(service -> service.port().ifPresent(port -> claimPort(service, port)));
+    }
+
+    /**
+     * Registers a service's {@code hosts}, aliases and redirected hosts, and reports those that are already taken.
+     *
+     * @param partly the names of services that do not serve the whole host of the same name
+     */
+    private void claimHosts(RawService service, Set<String> partly) {
+        BiConsumer<String, Located<?>> whole = (host, by) -> (partly.contains(host) ? hosts : names).claim(host, by);
+        DecodedValues keys = service.keys();
+        Stream.concat(keys.list(SiteSchema.HOSTS).stream(), keys.list(ServiceSchema.ALIASES).stream())
+                .forEach(host -> {
+                    claimPaths(service, NodeLookup.lower(host.value()), host);
+                    if (SiteSchema.paths(keys).isEmpty()) {
+                        whole.accept(NodeLookup.lower(host.value()), host);
+                    }
+                });
+        keys.located(SiteSchema.REDIRECTS)
+                .ifPresent(all -> all.value().keySet().stream()
+                        .filter(from -> !from.startsWith("/"))
+                        .filter(from -> keys.list(ServiceSchema.ALIASES).stream()
+                                .map(Located::value)
+                                .noneMatch(from::equalsIgnoreCase))
+                        .forEach(from -> whole.accept(from, new Located<>(from, all.place(), all.path()))));
+    }
+
+    private void claimPaths(RawService service, String host, Located<?> by) {
+        SiteSchema.paths(service.keys()).forEach(path -> paths.claim(host + path, by));
+    }
+
+    private void claimPort(RawService service, Located<Integer> port) {
+        List<Located<String>> asked = service.keys().list(SiteSchema.SNI);
+        if (asked.isEmpty()) {
+            ports.claim(port.value(), port);
+        }
+        asked.forEach(name -> serverNames.claim(NodeLookup.lower(name.value()) + ":" + port.value(), name));
+    }
+
+    /**
+     * Requires equal settings for what a proxy does before it knows the service: the addresses and the PROXY protocol of a shared port,
+     * and TLS options on a shared host.
+     */
+    void agree(Service service, Located<?> at) {
+        if (service.port().isPresent()) {
+            agree(
+                    service,
+                    service.port().getAsInt(),
+                    entrance -> Set.copyOf(entrance.proxies()),
+                    at,
+                    "port",
+                    "accept_proxy");
+            agree(service, service.port().getAsInt(), Site.Entrance::publicPort, at, "port", "value of public");
+        } else {
+            service.hosts().forEach(host -> agree(service, host, Site.Entrance::options, at, "host", "https.options"));
+        }
+    }
+
+    private void agree(
+            Service service,
+            Object place,
+            Function<Site.Entrance, Object> value,
+            Located<?> at,
+            String shared,
+            String key) {
+        Service other = first.computeIfAbsent(place, free -> service);
+        if (!value.apply(other.site().entrance())
+                .equals(value.apply(service.site().entrance()))) {
+            mistakes.add(
+                    at, "shares a " + shared + " with " + other.name() + ", expected the same " + key + " in both services");
+        }
+    }
+}

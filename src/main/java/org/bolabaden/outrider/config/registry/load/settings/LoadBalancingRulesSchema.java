@@ -1,0 +1,55 @@
+package org.bolabaden.outrider.config.registry.load.settings;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings.LatencyWeights;
+import org.bolabaden.outrider.config.registry.values.Percent;
+import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
+
+/** Describes the keys of {@code health_checks:} that judge a pool as a whole. */
+final class LoadBalancingRulesSchema {
+    private static final Key<Duration> SLOW_START = Key.optional(
+            "slow_start",
+            ScalarSchemas.duration("1s", "1h"),
+            "How long a recovered backend takes to ramp from 10 % to full weight. Default: off.");
+    private static final Key<Percent> FLOOR = Key.optional(
+            "floor",
+            ScalarSchemas.PERCENT,
+            LatencyWeights.DEFAULT.floor(),
+            "The smallest share of its weight that a slow backend keeps.");
+    private static final Key<Optional<LatencyWeights>> LATENCY_WEIGHTS = Key.optional(
+                    "latency_weights",
+                    new ScalarOrMappingSchema<>(
+                            ScalarSchemas.<Optional<LatencyWeights>>onOrOff(
+                                    Optional.of(LatencyWeights.DEFAULT), Optional.empty()),
+                            FixedKeyMappingSchema.of(
+                                    "a mapping such as {floor: 25%}",
+                                    List.of(FLOOR), fields -> Optional.of(new LatencyWeights(fields.value(FLOOR))))),
+                    "Give less traffic to a backend with a higher latency than the others.")
+            .byDefault(Optional.of(LatencyWeights.DEFAULT), "on");
+    private static final Key<Boolean> LOCAL_FIRST = Key.optional(
+                    "local_first",
+                    ScalarSchemas.onOrOff(true, false),
+                    "Prefer a backend on this node unless it is overloaded. Always on for containers with"
+                            + " Traefik labels.")
+            .byDefault(true, "on");
+    private static final Key<Percent> PANIC = Key.optional(
+            "panic",
+            ScalarSchemas.PERCENT,
+            "If less than this share of a service's backends is up, all backends get traffic. Default: off.");
+
+    static final List<Key<?>> KEYS = List.of(SLOW_START, LATENCY_WEIGHTS, LOCAL_FIRST, PANIC);
+
+    private LoadBalancingRulesSchema() {}
+
+    static LoadBalancingSettings build(DecodedMapping fields) {
+        return new LoadBalancingSettings(
+                fields.get(SLOW_START), fields.value(LATENCY_WEIGHTS), fields.get(PANIC), fields.value(LOCAL_FIRST));
+    }
+}

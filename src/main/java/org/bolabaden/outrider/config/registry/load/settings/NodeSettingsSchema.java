@@ -1,0 +1,142 @@
+package org.bolabaden.outrider.config.registry.load.settings;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.bolabaden.outrider.config.registry.MachineName;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
+import org.bolabaden.outrider.config.registry.load.services.DiscoverySchema;
+import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
+import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Api;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Events;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Haproxy;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.HealthChecks;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Otlp;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Peers;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Traefik;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
+import org.bolabaden.outrider.config.registry.settings.ServicesYamlPermissions;
+import org.bolabaden.outrider.config.registry.settings.StatusPageSettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ListSchema;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
+
+/** Describes watcher.yaml. */
+public final class NodeSettingsSchema {
+    private static final Key<String> NODE =
+            Key.optional("node", ScalarSchemas.HOST, "This node's name. Default: the machine's host name.");
+    private static final Key<Path> SOURCE =
+            FilePathSchemas.key("source", "The path of services.yaml.").byDefault(Path.of("services.yaml"));
+    private static final Key<List<Template>> TEMPLATES = Key.optional(
+            "templates",
+            new ListSchema<>(TemplateSchema.FORM, 0, "a list of templates"),
+            "The files to write for the proxies.");
+    private static final Key<HealthChecks> HEALTH_CHECKS = Key.optional(
+            "health_checks",
+            HealthChecksSchema.FORM,
+            "Health check settings: when a backend is up or down, and the defaults of all checks.");
+    private static final Key<Haproxy> HAPROXY =
+            Key.optional("haproxy", HaproxySchema.FORM, "The HAProxy on this node.");
+    private static final Key<Traefik> TRAEFIK =
+            Key.optional("traefik", TraefikSchema.FORM, "The Traefik on this node.");
+    private static final Key<Path> STATE_DIR = FilePathSchemas.key(
+                    "state_dir", "Where Outrider keeps what must survive a restart.")
+            .byDefault(NodeSettings.USUAL_STATE_DIR);
+    private static final Key<Api> API =
+            Key.optional("api", ApiSchema.FORM, "The HTTP interface: status page, API and metrics.");
+    private static final Key<Peers> PEERS =
+            Key.optional("peers", PeersSchema.FORM, "The Outriders of the other nodes.");
+    private static final Key<Events> EVENTS =
+            Key.optional("events", EventLogFileSchema.FORM, "A file for events, besides standard output.");
+    private static final Key<Otlp> OTLP =
+            Key.optional("otlp", OtlpSchema.FORM, "Send metrics, traces and logs to a collector over OTLP.");
+    private static final Key<List<NotificationReceiver>> NOTIFY =
+            Key.optional("notify", NotifySchema.FORM, "The receivers of alerts and recoveries.");
+    private static final Key<DnsSettings> DNS =
+            Key.optional("dns", DnsSchema.FORM, "This node's own public DNS records.");
+    private static final Key<DiscoverySettings> DISCOVERY = Key.optional(
+            "discovery",
+            DiscoverySchema.OF_NODE,
+            "Discover routes from containers' Traefik labels, and serve them on every node. `{}` is enough.");
+    private static final Key<CertificateSettings> CERTIFICATES = Key.optional(
+            "certificates",
+            CertificatesSchema.FORM,
+            "Share certificates among the nodes and give them to the proxies. `{}` uses the other nodes'"
+                    + " certificates.");
+    private static final Key<StatusPageSettings> STATUS_PAGE =
+            Key.optional("status_page", StatusPageSchema.FORM, "A public status page and badges. Default: none.");
+    private static final Key<ServicesYamlPermissions> REGISTRY_MAY = Key.optional(
+            "registry_may",
+            RegistryRightsSchema.FORM,
+            "What services.yaml may do on this node besides naming services. Whatever is not listed is forbidden."
+                    + " Default: everything.");
+
+    public static final FixedKeyMappingSchema<NodeSettings> FORM = FixedKeyMappingSchema.of(
+            "a mapping with this node's settings",
+            List.of(
+                    NODE,
+                    SOURCE,
+                    TEMPLATES,
+                    HEALTH_CHECKS,
+                    HAPROXY,
+                    TRAEFIK,
+                    API,
+                    STATUS_PAGE,
+                    PEERS,
+                    OTLP,
+                    EVENTS,
+                    NOTIFY,
+                    DNS,
+                    DISCOVERY,
+                    CERTIFICATES,
+                    REGISTRY_MAY,
+                    STATE_DIR),
+            fields -> new NodeSettings(
+                    fields.get(NODE).map(NodeName::new).orElseGet(MachineName::read),
+                    fields.has(NODE),
+                    fields.get(SOURCE).orElseGet(() -> fields.where().file().resolve(fields.value(SOURCE))),
+                    fields.list(TEMPLATES),
+                    fields.get(HEALTH_CHECKS).orElse(HealthChecks.DEFAULT),
+                    haproxy(fields),
+                    fields.get(TRAEFIK).orElse(Traefik.DEFAULT),
+                    fields.get(API).orElse(Api.DEFAULT),
+                    fields.get(PEERS).orElse(Peers.DEFAULT),
+                    fields.get(OTLP).orElse(Otlp.NONE),
+                    fields.get(EVENTS).orElse(Events.DEFAULT),
+                    fields.list(NOTIFY),
+                    fields.get(DNS),
+                    fields.value(STATE_DIR),
+                    fields.get(REGISTRY_MAY),
+                    fields.get(DISCOVERY),
+                    fields.get(STATUS_PAGE),
+                    fields.get(CERTIFICATES)));
+
+    private NodeSettingsSchema() {}
+
+    /** Following and observing are for a haproxy.cfg that its owner writes, so they exclude whatever writes for a proxy. */
+    private static Haproxy haproxy(DecodedMapping fields) {
+        Haproxy haproxy = fields.get(HAPROXY).orElse(Haproxy.NONE);
+        if (haproxy.observed() && haproxy.socket().isEmpty()) {
+            fields.error(
+                    HAPROXY,
+                    "there is no HAProxy to observe, expected --haproxy SOCKET, haproxy.follow or haproxy.socket");
+        }
+        if (haproxy.observed() || haproxy.followed()) {
+            String clash = "does not go with "
+                    + (haproxy.observed() ? "--observe or haproxy.observe" : "--haproxy or haproxy.follow")
+                    + ", expected one of the two";
+            if (!fields.list(TEMPLATES).isEmpty()) {
+                fields.error(TEMPLATES, clash);
+            }
+            fields.error(DISCOVERY, clash);
+            fields.error(CERTIFICATES, clash);
+        }
+        return haproxy;
+    }
+}

@@ -1,0 +1,81 @@
+package org.bolabaden.outrider.config.registry.load.settings;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
+import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.DuplicateNameChecker;
+import org.bolabaden.outrider.config.registry.yaml.Yaml;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that no two templates write the same file, where each would undo the other's work and reload a proxy, and that
+ * none overwrites a file of the user's.
+ */
+public final class TemplateOutputPathValidator {
+    private TemplateOutputPathValidator() {}
+
+    /**
+     * Reports each template whose output an earlier template also writes, or Outrider reads.
+     *
+     * @param watcher watcher.yaml as written
+     * @param directory what relative paths are relative to
+     */
+    public static void check(Yaml watcher, Path directory, ErrorCollector mistakes) {
+        DuplicateNameChecker outputs = new DuplicateNameChecker("two templates write the same file", mistakes);
+        List<Yaml> templates = value(watcher, "templates") instanceof Yaml.Sequence list ? list.items() : List.of();
+        Set<Path> read = read(watcher, templates, directory);
+        for (int i = 0; i < templates.size(); i++) {
+            String key = "templates[" + i + "].output";
+            path(templates.get(i), "output").ifPresent(written -> {
+                Located<Path> output = new Located<>(written.value(), written.place(), key);
+                Path file = absolute(directory, output.value());
+                outputs.claim(file, output);
+                if (read.contains(file)) {
+                    mistakes.add(
+                            output,
+                            ConfigExcerptRedactor.name(output.value().toString())
+                                    + " is a file that Outrider reads, expected a different output path");
+                }
+            });
+        }
+    }
+
+    /**
+     * Returns the files that Outrider reads: watcher.yaml, the registry and the user's templates. The registry's
+     * includes are not known here.
+     */
+    private static Set<Path> read(Yaml watcher, List<Yaml> templates, Path directory) {
+        Path source = path(watcher, "source").map(Located::value).orElse(Path.of("services.yaml"));
+        Stream<Path> inputs = templates.stream()
+                .flatMap(template -> path(template, "input").stream())
+                .map(Located::value)
+                .filter(input -> !input.toString().startsWith(NodeSettings.Template.BUILTIN));
+        return Stream.concat(Stream.of(Path.of("watcher.yaml"), source), inputs)
+                .map(file -> absolute(directory, file))
+                .collect(Collectors.toSet());
+    }
+
+    private static Optional<Located<Path>> path(Yaml mapping, String key) {
+        return value(mapping, key) instanceof Yaml.Scalar text
+                ? FilePathSchemas.WRITTEN.parse(text.text()).map(path -> new Located<>(path, text.place(), key))
+                : Optional.empty();
+    }
+
+    private static @Nullable Yaml value(Yaml mapping, String key) {
+        return mapping instanceof Yaml.Mapping written
+                ? written.find(key).map(Yaml.Entry::value).orElse(null)
+                : null;
+    }
+
+    private static Path absolute(Path directory, Path file) {
+        return directory.resolve(file).toAbsolutePath().normalize();
+    }
+}

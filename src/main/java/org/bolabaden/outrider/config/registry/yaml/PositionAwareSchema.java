@@ -1,0 +1,30 @@
+package org.bolabaden.outrider.config.registry.yaml;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/**
+ * A schema that converts the value of another schema, with access to the value's position in the file.
+ *
+ * @param form the schema of the written value
+ * @param make converts the value; it returns empty after reporting a mistake
+ */
+public record PositionAwareSchema<S, T>(Schema<S> form, BiFunction<Located<S>, DecodeContext, Optional<T>> make)
+        implements Schema<T> {
+    @Override
+    public Optional<T> decode(Yaml value, DecodeContext where) {
+        return form.decode(value, where)
+                .flatMap(written -> make.apply(new Located<>(written, value.place(), where.path()), where));
+    }
+
+    @Override
+    public ObjectNode schema() {
+        return form.schema();
+    }
+
+    @Override
+    public String expected() {
+        return form.expected();
+    }
+}

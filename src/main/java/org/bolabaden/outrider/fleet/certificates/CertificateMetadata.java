@@ -1,0 +1,40 @@
+package org.bolabaden.outrider.fleet.certificates;
+
+import java.time.Instant;
+import java.util.regex.Pattern;
+
+/**
+ * The public facts about a certificate, without its key.
+ *
+ * @param fingerprint SHA-256 of the certificate, in lower-case hex
+ * @param issuers how many certificates follow it in its chain
+ */
+public record CertificateMetadata(
+        CertificateDomains names,
+        Instant notBefore,
+        Instant notAfter,
+        String fingerprint,
+        CertificateOrigin origin,
+        int issuers) {
+    private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{64}");
+
+    public CertificateMetadata {
+        if (!FINGERPRINT.matcher(fingerprint).matches()) {
+            throw new IllegalArgumentException("a fingerprint is 64 hex digits");
+        }
+    }
+
+    /** Creates the facts of a certificate that has no issuers in its chain. */
+    public CertificateMetadata(
+            CertificateDomains names,
+            Instant notBefore,
+            Instant notAfter,
+            String fingerprint,
+            CertificateOrigin origin) {
+        this(names, notBefore, notAfter, fingerprint, origin, 0);
+    }
+
+    public boolean isExpired(Instant now) {
+        return now.isAfter(notAfter);
+    }
+}

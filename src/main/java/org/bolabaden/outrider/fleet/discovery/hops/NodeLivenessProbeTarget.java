@@ -1,0 +1,33 @@
+package org.bolabaden.outrider.fleet.discovery.hops;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.PeerList;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * The address at which a connection shows that a node is alive. Pure.
+ *
+ * @param hostOnly true if a refused connection shows that too: the node has no Traefik, and this is its Outrider's port
+ */
+public record NodeLivenessProbeTarget(Endpoint address, boolean hostOnly) {
+    /**
+     * Returns the target of each peer.
+     *
+     * @param accepted the offers of the nodes whose edge is their own
+     */
+    public static Map<NodeName, NodeLivenessProbeTarget> ofPeers(Configuration files, Map<NodeName, NodeRouteAdvertisement> accepted) {
+        Map<NodeName, NodeLivenessProbeTarget> targets = new HashMap<>();
+        PeerList.of(files.settings(), files.registry())
+                .forEach((node, url) -> targets.put(
+                        node,
+                        Optional.ofNullable(accepted.get(node))
+                                .map(said -> new NodeLivenessProbeTarget(Endpoint.of(said.edge()), false))
+                                .orElseGet(() -> new NodeLivenessProbeTarget(Endpoint.of(url), true))));
+        return targets;
+    }
+}

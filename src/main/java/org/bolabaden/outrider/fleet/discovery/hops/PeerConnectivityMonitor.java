@@ -1,0 +1,121 @@
+package org.bolabaden.outrider.fleet.discovery.hops;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.links.BrokenLinkDetector;
+import org.bolabaden.outrider.fleet.discovery.links.TraefikReachabilityMonitor;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.FaultTracker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What this node's own connections show of the other nodes: the results of the hop tests, the missing links, and the
+ * dead nodes. No method blocks. Any thread may read the results, and one thread calls {@link #follow}.
+ */
+public final class PeerConnectivityMonitor implements AutoCloseable {
+    private final TraefikReachabilityMonitor edges;
+    private final HopProber hops;
+    private final BrokenLinkDetector watch;
+    private final DeadNodeDetector dead;
+    private final EventSink events;
+    private final FaultTracker<NodeName> slow = new FaultTracker<>();
+
+    private @Nullable ForwardingMethodSelector followed;
+
+    /**
+     * The missing links and the dead nodes that an earlier process knew.
+     *
+     * @param key the key of the hop in HAProxy's file, for a node whose state has none
+     */
+    public record Restored(NodeLinkReport links, Map<NodeName, Instant> dead, Optional<String> key) {}
+
+    /**
+     * Starts with what an earlier process knew, and opens no connection yet.
+     *
+     * @param offers supplies the last offers of each node, including this one
+     * @param changed is run when {@link #hops}, {@link #links} or {@link #dead} has changed, and must not block
+     */
+    public PeerConnectivityMonitor(
+            Supplier<Configuration> files,
+            Supplier<Map<NodeName, NodeRouteAdvertisement>> offers,
+            Path stateDirectory,
+            Restored restored,
+            TraefikReachabilityMonitor edges,
+            Runnable changed,
+            EventSink events,
+            InstantSource clock) {
+        this.edges = edges;
+        this.events = events;
+        this.hops = new HopProber(files, offers, stateDirectory, restored.key(), edges, changed, events);
+        this.watch = new BrokenLinkDetector(restored.links(), edges, changed);
+        this.dead = new DeadNodeDetector(restored.dead(), edges, clock, changed);
+    }
+
+    /** Returns the watcher whose results feed the links and the dead nodes. */
+    public TraefikReachabilityMonitor edges() {
+        return edges;
+    }
+
+    public HopProbeSnapshot hops() {
+        return hops.known();
+    }
+
+    public NodeLinkReport links() {
+        return watch.links();
+    }
+
+    /** Returns the dead nodes, each with the time at which it was last known to be alive. */
+    public Map<NodeName, Instant> dead() {
+        return dead.all();
+    }
+
+    /**
+     * Takes the present state of the fleet. Call it in each round.
+     *
+     * @param targets the address at which each other node shows that it is alive
+     */
+    public void follow(ForwardingMethodSelector fleet, PeerReachability contact, Map<NodeName, NodeLivenessProbeTarget> targets) {
+        dead.follow(contact, targets);
+        if (!fleet.equals(followed)) {
+            hops.worker().wake();
+            watch.follow(new HopProbeTargets(fleet).linked());
+        }
+        followed = fleet;
+        reportSlowEdges();
+    }
+
+    private void reportSlowEdges() {
+        FaultTracker.Changes<NodeName> changes = slow.update(edges.budgets().slow());
+        changes.begun()
+                .forEach(node -> events.emit(Event.warn("traefik_slow")
+                        .backend(node)
+                        .reason("Traefik on " + node
+                                + " is slow to answer new connections, so Outrider probes it less often")));
+        changes.ended()
+                .forEach(node -> events.emit(Event.info("traefik_slow_ended")
+                        .backend(node)
+                        .reason("Traefik on " + node + " responds in time again")));
+    }
+
+    /** Returns the thread of the hop tests, which the caller starts. */
+    public PeriodicWorker worker() {
+        return hops.worker();
+    }
+
+    @Override
+    public void close() {
+
+        hops.close();
+    }
+}

@@ -1,0 +1,59 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/**
+ * Connects to this node's containers that have a twin, since Traefik keeps the router of a container that has stopped
+ * listening. A container that was never reached is never down: Outrider may have no way into its network. It blocks,
+ * and is not thread-safe.
+ */
+final class LocalContainerTcpChecks {
+    private static final int CONNECT_MILLIS = 500;
+    private static final Duration BETWEEN = Duration.ofSeconds(1);
+    private static final Duration WHILE_NEVER_REACHED = Duration.ofSeconds(10);
+
+    private final Map<Endpoint, Result> results = new HashMap<>();
+
+    private record Result(boolean everReached, boolean reached, Deadline due) {}
+
+    /**
+     * Checks those of the given containers whose connection check is due, and returns all that are down. Forgets
+     * containers that are not given.
+     */
+    Set<Endpoint> down(Set<Endpoint> containers) {
+        results.keySet().retainAll(containers);
+        containers.forEach(container -> results.put(container, next(container)));
+        return results.entrySet().stream()
+                .filter(one -> one.getValue().everReached() && !one.getValue().reached())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    private Result next(Endpoint container) {
+        Result last = results.getOrDefault(container, new Result(false, false, Deadline.now()));
+        if (!last.due().hasPassed()) {
+            return last;
+        }
+        boolean reached = connects(container) || (last.reached() && connects(container));
+        boolean ever = reached || last.everReached();
+        return new Result(ever, reached, Deadline.after(ever ? BETWEEN : WHILE_NEVER_REACHED));
+    }
+
+    static boolean connects(Endpoint container) {
+        try (Socket socket = new Socket(java.net.Proxy.NO_PROXY)) {
+            socket.connect(new InetSocketAddress(container.host(), container.port()), CONNECT_MILLIS);
+            return true;
+        } catch (IOException unreachable) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
+
+/**
+ * A node's report to its peers about passing through: the TLS server names that it has routers for, and the permissions
+ * to pass connections (leases) that it requests and grants. Immutable.
+ */
+public final class PassthroughAdvertisement {
+    /** The offers of a node without passed names, or of a release that passes nothing through. */
+    public static final PassthroughAdvertisement NONE = new PassthroughAdvertisement(List.of(), SniForwardingLeases.NONE);
+
+    private final List<SniClaim> claims;
+    private final List<RecentlyStoppedSni> stopped;
+    private final SniForwardingLeases leases;
+
+    PassthroughAdvertisement(List<SniClaim> claims, SniForwardingLeases leases) {
+        this(claims, List.of(), leases);
+    }
+
+    PassthroughAdvertisement(List<SniClaim> claims, List<RecentlyStoppedSni> stopped, SniForwardingLeases leases) {
+        this.stopped = List.copyOf(stopped);
+        this.claims = List.copyOf(claims);
+        this.leases = leases;
+    }
+
+    public List<SniClaim> claims() {
+        return claims;
+    }
+
+    public List<RecentlyStoppedSni> stopped() {
+        return stopped;
+    }
+
+    /** Returns these offers with other names. */
+    public PassthroughAdvertisement with(List<SniClaim> others, List<RecentlyStoppedSni> othersStopped) {
+        return new PassthroughAdvertisement(others, othersStopped, leases);
+    }
+
+    /** Returns the names that this node's Traefik has now, and the guarded ones that have stopped. */
+    public PassthroughAdvertisement after(LocalSniClaims found, StoppedContainerClaimRetention rule) {
+        Instant now = rule.now().truncatedTo(ChronoUnit.MILLIS);
+        Set<SniName> present = found.claims().stream().map(SniClaim::name).collect(Collectors.toSet());
+        Stream<RecentlyStoppedSni> guarded = claims.stream()
+                .filter(claim -> claim.isGuarded() && claim.standing() != SniClaim.Standing.OWN)
+                .map(claim -> new RecentlyStoppedSni(claim.name(), claim.kind(), claim.priority(), claim.since(), now));
+        return with(
+                dated(found.claims(), _ -> now),
+                Stream.concat(stopped.stream(), guarded)
+                        .filter(one -> !present.contains(one.name())
+                                && rule.keeps(one.name().toString(), one.gone()))
+                        .toList());
+    }
+
+    /** Returns those claims with the times that their names have in these offers. */
+    List<SniClaim> dated(Collection<SniClaim> found, Function<SniClaim, Instant> ifNew) {
+        Map<SniName, Instant> since = new HashMap<>();
+        stopped.forEach(one -> since.put(one.name(), one.since()));
+        claims.forEach(one -> since.put(one.name(), one.since()));
+        return found.stream()
+                .map(one -> one.with(one.standing(), since.getOrDefault(one.name(), ifNew.apply(one))))
+                .toList();
+    }
+
+    SniForwardingLeases leases() {
+        return leases;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof PassthroughAdvertisement that
+                && claims.equals(that.claims)
+                && stopped.equals(that.stopped)
+                && leases.equals(that.leases);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(claims, stopped, leases);
+    }
+
+    @Override
+    public String toString() {
+        return claims + " " + stopped + " " + leases;
+    }
+}

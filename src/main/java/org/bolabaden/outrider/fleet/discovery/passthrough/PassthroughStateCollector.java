@@ -1,0 +1,159 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.discovery.links.TraefikReachabilityMonitor;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
+import org.bolabaden.outrider.fleet.traefik.TraefikApi;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.files.MonitoredStateWriter;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
+
+/** The source of the {@link PassthroughObservedState}: it saves the leases, tests connections, and asks Traefik what it has loaded. */
+public final class PassthroughStateCollector implements AutoCloseable {
+
+    private final List<NodeSettings.Template> templates;
+    private final Runnable changed;
+    private final PassthroughStateFile disk;
+    private final MonitoredStateWriter kept;
+    private final PassthroughChecks checks;
+
+    private volatile PassthroughStateFile.Content stored;
+    private volatile OptionalLong loaded = OptionalLong.empty();
+    private volatile boolean purging;
+    private volatile List<UnsharedTcpRouter> udp = List.of();
+
+    // Only the poller's thread uses this field.
+    private Optional<TraefikConfig> unasked = Optional.empty();
+
+    // Only the thread that decides uses this field.
+    private Optional<PassthroughPlan> tested = Optional.empty();
+
+    /**
+     * Starts with the leases of an earlier process. If they are lost while Traefik's directory has routers for them, those routers are
+     * purged first.
+     *
+     * @param changed is run when the facts have changed
+     */
+    public PassthroughStateCollector(
+            Path stateDirectory,
+            List<NodeSettings.Template> templates,
+            TraefikReachabilityMonitor edges,
+            Runnable changed,
+            EventSink events) {
+        this.templates = templates;
+        this.changed = changed;
+        this.disk = PassthroughStateFile.in(stateDirectory);
+        this.kept = new MonitoredStateWriter(events, "no new host name gets TLS passthrough, and none moves to another node");
+        this.stored = disk.read();
+        this.checks = new PassthroughChecks(stored.proven(), relaysInUse(templates), edges, changed, events);
+        this.purging = stored.leases().serial() == 0 && passesOn(templates);
+    }
+
+    /** Returns true if Traefik's directory has routers that pass connections on. Traefik cannot load a file that Outrider cannot read. */
+    private static boolean passesOn(List<NodeSettings.Template> templates) {
+        try {
+            return PassthroughRouters.passesOn(templates);
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
+    /** The relays in Traefik's file count as tested, so that no connection goes round them when Outrider restarts. */
+    private static Set<Endpoint> relaysInUse(List<NodeSettings.Template> templates) {
+        try {
+            return PassthroughRouters.relays(templates);
+        } catch (IOException | IllegalArgumentException unreadable) {
+            return Set.of();
+        }
+    }
+
+    /** Returns the present facts. Never blocks. */
+    public PassthroughObservedState facts() {
+        return new PassthroughObservedState(
+                stored, loaded, purging, checks.portTests(), checks.down(), checks.listening(), udp);
+    }
+
+    /** Has the decision's connections tested, and saves its leases. Returns true if other leases are on the disk now. */
+    public boolean follow(PassthroughRouting decided) {
+        if (!decided.plan().equals(tested)) {
+            tested = decided.plan();
+            tested.ifPresent(checks::follow);
+        }
+        PassthroughStateFile.Content next = decided.toStore();
+        boolean other = !next.equals(stored);
+        if ((other || kept.isBehind()) && kept.write(() -> disk.write(next))) {
+            stored = next;
+            return other;
+        }
+        return false;
+    }
+
+    /** Takes the lost leases back from their owners, so that the routers for them need not be purged. */
+    public void recall(PassthroughRouting decided, Instant now) {
+        if (purging) {
+            decided.recalled(now)
+                    .filter(content -> kept.write(() -> disk.write(content)))
+                    .ifPresent(content -> {
+                        stored = content;
+                        purging = false;
+                    });
+        }
+    }
+
+    /** Notes a new reading of Traefik. Runs on the poller's thread. */
+    public void read(TraefikConfig traefik) {
+        unasked = Optional.of(traefik);
+    }
+
+    /**
+     * Asks Traefik which version of the router file it has loaded, and for its UDP routers, each only when needed. Runs on the poller's
+     * thread.
+     */
+    public void ask(TraefikApi api) {
+        try {
+            if (purging || !stored.leases().ending().isEmpty()) {
+                boolean inDirectory = purging && passesOn(templates);
+                loaded = PassthroughRouters.mark(api);
+                if (!inDirectory && loaded.isEmpty()) {
+                    purging = false;
+                }
+                changed.run();
+            }
+            if (unasked.isPresent()) {
+                udp = unasked.get().listensForUdp() ? udpRouters(api) : List.of();
+                unasked = Optional.empty();
+            }
+        } catch (IOException unanswered) {
+            // Ignored: the poller of Traefik's API reports such failures itself, and calls this method again in a
+            // second.
+        }
+    }
+
+    private static List<UnsharedTcpRouter> udpRouters(TraefikApi api) throws IOException {
+        return api.list("udp/routers").stream()
+                .map(router -> new UnsharedTcpRouter(
+                        router.path("name").asText(),
+                        "UDP",
+                        "it is a UDP router, and a datagram has no server name by which another node could pass it on"))
+                .toList();
+    }
+
+    /** Returns the thread of the connection tests, which the caller starts. */
+    public PeriodicWorker worker() {
+        return checks.worker();
+    }
+
+    @Override
+    public void close() {
+        checks.worker().close();
+    }
+}

@@ -1,0 +1,200 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
+import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.LoopbackProxyHop;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.own.LocalRouteContainer;
+import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
+import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
+import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+
+/**
+ * The result of adding the discovered routes to the registry: one service for each shared route, beside those of
+ * services.yaml.
+ *
+ * @param routes the shared routes that this node serves
+ * @param unserved the routes of other nodes that it refuses
+ * @param refused the containers, on any node, that were refused the host name they ask for
+ * @param registry the files' registry plus the services of the routes; unchanged if nothing is discovered
+ */
+public record DiscoveredServicesMergeResult(
+        List<SharedRoute> routes, List<UnforwardablePeerRoute> unserved, List<RejectedHostNameClaim> refused, Registry registry) {
+
+    /**
+     * Discovery's knowledge of the fleet.
+     *
+     * @param offers the offers of each node
+     * @param containers this node's containers, by the keys of their routes
+     * @param authorities the certificates of {@code discovery.ca_file}
+     * @param nodes which nodes are dead or renamed
+     */
+    public record Input(
+            Map<NodeName, NodeRouteAdvertisement> offers,
+            Map<String, LocalRouteContainer> containers,
+            HopProbeSnapshot hops,
+            String authorities,
+            DeadAndRenamedNodes nodes) {}
+
+    /**
+     * Adds a service for each shared route to the registry. Pure.
+     *
+     * @param files the registry of services.yaml, with the services of Outrider's own labels
+     */
+    public static DiscoveredServicesMergeResult of(
+            NodeSettings settings, Registry files, Input known, ForwardingMethodSelector hops, SharedRoutes all) {
+        HostNameOwnershipRules owners = new HostNameOwnershipRules(files, known.nodes());
+        RejectedHostClaimRules refused = new RejectedHostClaimRules(hops.self(), all.routes(), all.refused());
+        Map<HostNameOrWildcard, HostNameRouters> hosts = HostNameRouters.byHost(hops.self(), hops.offers());
+        refused.removeFrom(hosts);
+        TcpRouterHosts tcp = TcpRouterHosts.of(hops.self(), hops.offers(), hosts);
+        HostPatternExclusions patterns = new HostPatternExclusions(hops.self(), hops.offers(), files, all.refused());
+        List<UnforwardablePeerRoute> yielded = new ArrayList<>();
+        Map<ServiceName, Service> discovered = new LinkedHashMap<>();
+        List<SharedRoute> routes = new ArrayList<>();
+        List<UnforwardablePeerRoute> unserved = new ArrayList<>(refused.unserved().toList());
+        for (SharedRoute shared : all.routes()) {
+            List<RouteForwardingPlan> variants = new ArrayList<>();
+            tcp.unserved(hops.self(), shared).forEach(yielded::add);
+            for (EntryPointScheme scheme : EntryPointScheme.values()) {
+                if (tcp.take(shared.route().host(), scheme)) {
+                    continue;
+                }
+                RouteForwardingPlanner choice = new RouteForwardingPlanner(
+                        hops,
+                        shared,
+                        scheme,
+                        Objects.requireNonNull(hosts.get(shared.route().host())),
+                        patterns);
+                choice.variant()
+                        .ifPresentOrElse(variants::add, () -> choice.unserved().ifPresent(unserved::add));
+            }
+            if (!variants.isEmpty()) {
+                routes.add(shared);
+                discovered.put(
+                        shared.name(),
+                        new SharedRouteServiceBuilder(settings, files.discovery(), hops, known.containers())
+                                .of(shared, variants));
+            }
+        }
+        Stream<NodeForwardingConfig.Closed> shadows = hosts.entrySet().stream()
+                .filter(host -> !host.getValue().home().isEmpty()
+                        && owners.isLeftToLabels(host.getKey().text()))
+                .flatMap(host -> new LocalOnlyDenyRules(hops.self(), host.getValue()).closed());
+        List<NodeForwardingConfig.Closed> closed = distinct(Stream.concat(
+                        unserved.stream()
+                                .map(UnforwardablePeerRoute::requests)
+                                .filter(one -> mustBeRefused(one, all))
+                                .map(patterns::narrow),
+                        Stream.concat(
+                                shadows,
+                                refused.secondCopies(discovered.values()).map(patterns::narrowAboveLabel)))
+                .filter(one -> !tcp.take(one.host(), one.scheme()))
+                .map(one -> withOwnersOptions(one, hosts, hops)));
+        unserved.addAll(yielded);
+        NodeForwardingConfig forwarding = forwarding(settings, hops, closed, known)
+                .withWaysBack(new SpilloverRoutes(settings, hops, known.containers()).of(routes, discovered));
+        return new DiscoveredServicesMergeResult(routes, unserved, all.refused(), with(files, discovered, forwarding));
+    }
+
+    /** An open pattern that cannot be passed on leaves its requests to the lower routers, as it does while it is not shared. */
+    private static boolean mustBeRefused(NodeForwardingConfig.Closed requests, SharedRoutes all) {
+        return !requests.host().isPattern()
+                || all.routes().stream()
+                        .map(SharedRoute::route)
+                        .noneMatch(route -> route.rule().equals(requests.rule())
+                                && route.protection().equals(Claim.Guard.NONE));
+    }
+
+    /** Adds the TLS options that the host has at its owners, if this node defines them and they ask for no client certificate. */
+    private static NodeForwardingConfig.Closed withOwnersOptions(
+            NodeForwardingConfig.Closed closed, Map<HostNameOrWildcard, HostNameRouters> hosts, ForwardingMethodSelector hops) {
+        if (closed.scheme() != EntryPointScheme.HTTPS) {
+            return closed;
+        }
+        List<String> defined = hops.own()
+                .flatMap(NodeRouteAdvertisement::facts)
+                .map(TraefikForwardingSettings::tlsOptions)
+                .orElse(List.of());
+        Optional<String> options = Optional.ofNullable(hosts.get(closed.host()))
+                .flatMap(host -> host.tlsOptionsForeignTo(hops.self()))
+                .filter(defined::contains);
+        return new NodeForwardingConfig.Closed(
+                closed.host(), closed.rule(), closed.scheme(), closed.priority(), options);
+    }
+
+    /**
+     * Removes duplicates among the routers that refuse requests, keeping the highest priority for each rule and scheme.
+     * Several nodes may cause the same refusal.
+     */
+    private static List<NodeForwardingConfig.Closed> distinct(Stream<NodeForwardingConfig.Closed> closed) {
+        Map<String, NodeForwardingConfig.Closed> first = new LinkedHashMap<>();
+        closed.forEach(one -> first.merge(
+                one.scheme() + one.rule(), one, (known, other) -> other.priority() > known.priority() ? other : known));
+        return List.copyOf(first.values());
+    }
+
+    private static NodeForwardingConfig forwarding(
+            NodeSettings settings, ForwardingMethodSelector hops, List<NodeForwardingConfig.Closed> closed, Input known) {
+        List<NodeForwardingConfig.Target> targets = hops.targets();
+        Optional<DiscoverySettings> listening = targets.isEmpty() ? Optional.empty() : settings.discovery();
+        return new NodeForwardingConfig(
+                listening.map(wanted -> new NodeForwardingConfig.Listener(
+                        wanted.hopBind(),
+                        known.hops().key(),
+                        NodeCaCertificates.copy(settings),
+                        hops.nodes().ofAll(),
+                        targets,
+                        new LoopbackProxyHop(hops).targets(),
+                        new LoopbackProxyHop(hops).proven())),
+                closed,
+                hops.nodes().ofPeers(),
+                known.authorities(),
+                hops.own().map(NodeRouteAdvertisement::entryPoints).orElse(EntryPoints.UNKNOWN),
+                hops.marks());
+    }
+
+    private static Registry with(
+            Registry files, Map<ServiceName, Service> discovered, NodeForwardingConfig forwarding) {
+        if (discovered.isEmpty()
+                && forwarding.listener().isEmpty()
+                && forwarding.closed().isEmpty()) {
+            return files;
+        }
+        Map<ServiceName, Service> all = new LinkedHashMap<>();
+        files.services().values().stream()
+                .filter(service -> service.section() == ServicesYamlSection.HTTP)
+                .forEach(service -> all.put(service.name(), service));
+        all.putAll(discovered);
+        files.services().forEach(all::putIfAbsent);
+        // This fingerprint of the discovered services hashes their texts, not the objects, so that it is equal in every
+        // process.
+        int mark = forwarding.toString().hashCode();
+        for (Service service : discovered.values()) {
+            mark = 31 * mark + (service.name() + " " + service.route() + service.backends()).hashCode();
+        }
+        return files.with(all, Integer.toHexString(mark)).with(forwarding);
+    }
+}

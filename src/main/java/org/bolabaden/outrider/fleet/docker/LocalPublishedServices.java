@@ -1,0 +1,120 @@
+package org.bolabaden.outrider.fleet.docker;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.names.HostName;
+
+/**
+ * The services that this node's containers publish by Outrider's own labels, by one list of Docker's.
+ *
+ * @param offers the containers that the other nodes reach at published ports
+ * @param home the containers that they cannot reach, with the reasons
+ * @param routers what the labels say about copies of Traefik's routers, by host name or by a router's name with its provider
+ * @param running all containers that run, with or without such labels
+ * @param states what Docker says of the containers, the stopped ones included; empty if only the running ones are known
+ */
+public record LocalPublishedServices(
+        List<PublishedPortService> offers,
+        List<NotReached> home,
+        Map<String, ReplicaMode> routers,
+        List<Container> running,
+        Optional<ContainerStates> states) {
+
+    /**
+     * A container whose label gives no working service, and the reason.
+     *
+     * @param toPublish the container's port that has to be published, or published at another port; empty for any other fault
+     */
+    public record NotReached(String container, String label, String reason, OptionalInt toPublish) {
+        /** Creates a fault that no published port mends. */
+        public NotReached(String container, String label, String reason) {
+            this(container, label, reason, OptionalInt.empty());
+        }
+
+        /**
+         * Returns the fault for the verdict. A label that asks for a name or a port in vain is an outage.
+         *
+         * @param address the address at which the other nodes reach that node
+         */
+        public SiteRequestPathFault fault(NodeName node, Optional<String> address) {
+            Optional<String> host = Optional.of(label)
+                    .filter(text -> text.startsWith("outrider.http="))
+                    .map(text -> text.replaceAll("^[^=]*=|:.*", "").strip().toLowerCase(Locale.ROOT))
+                    .filter(HostName::isValid);
+            return new SiteRequestPathFault(
+                    host.orElse(container),
+                    new RequestPathStepFault(
+                            RequestPathStep.OWNER_ROUTER,
+                            "own_label",
+                            toPublish.isPresent()
+                                    ? "no published port that the nodes can use"
+                                    : "a label that Outrider cannot use",
+                            label + " of " + container + " on " + node + ": " + reason,
+                            toPublish.isPresent()
+                                    ? "Write " + ComposePortsLine.suggested(address, toPublish.getAsInt())
+                                            + " into its Compose file, and run 'docker compose up -d'. Docker publishes"
+                                            + " no ports of a container whose networks are all internal."
+                                    : "Correct the label or the published port, and recreate the container.",
+                            label.contains("=")));
+        }
+    }
+
+    public LocalPublishedServices {
+        offers = List.copyOf(offers);
+        home = List.copyOf(home);
+        routers = Map.copyOf(routers);
+        running = List.copyOf(running);
+    }
+
+    /** Creates the services of containers of which nothing else is known. */
+    public LocalPublishedServices(List<PublishedPortService> offers, List<NotReached> home, Map<String, ReplicaMode> routers) {
+        this(offers, home, routers, List.of());
+    }
+
+    /** Creates what the running containers alone tell. */
+    public LocalPublishedServices(
+            List<PublishedPortService> offers,
+            List<NotReached> home,
+            Map<String, ReplicaMode> routers,
+            List<Container> running) {
+        this(offers, home, routers, running, Optional.empty());
+    }
+
+    /** Returns a copy with the states of all containers. */
+    public LocalPublishedServices with(ContainerStates all) {
+        return new LocalPublishedServices(offers, home, routers, running, Optional.of(all));
+    }
+
+    public ContainerLifecycleInfo news() {
+        return states.map(ContainerStates::news).orElse(ContainerLifecycleInfo.NONE);
+    }
+
+    /** Returns the offers, but for those of other projects at a site that its holder's project offers too. Peers could not tell them apart. */
+    public List<PublishedPortService> offersOf(Function<PortOrHostName, Optional<String>> holder) {
+        List<PublishedPortService> all = new ArrayList<>(offers);
+        offers.stream()
+                .map(PublishedPortService::place)
+                .filter(place -> !place.isPort())
+                .forEach(site -> holder.apply(site).ifPresent(project -> {
+                    List<PublishedPortService> its = OutriderLabels.read(running.stream()
+                                    .filter(one -> one.project().equals(project))
+                                    .toList())
+                            .offers();
+                    if (its.stream().anyMatch(one -> one.place().equals(site))) {
+                        all.removeIf(one -> one.place().equals(site) && !its.contains(one));
+                    }
+                }));
+        return all;
+    }
+}

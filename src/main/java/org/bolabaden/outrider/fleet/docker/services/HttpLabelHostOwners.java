@@ -1,0 +1,72 @@
+package org.bolabaden.outrider.fleet.docker.services;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
+import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
+import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
+import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+
+/**
+ * Which containers get the host name in their {@code outrider.http} label. {@link HostNameOwnershipRules} decides that, also
+ * against Traefik labels that ask for the same name. Pure.
+ *
+ * @param offers each node's containers, without those that were refused their host name
+ * @param refusals the refused requests for these host names, from either kind of label
+ */
+public record HttpLabelHostOwners(Map<NodeName, List<PublishedPortService>> offers, List<RejectedHostNameClaim> refusals) {
+    static HttpLabelHostOwners of(Map<NodeName, List<PublishedPortService>> offers, HostNameOwnership ownership) {
+        Set<String> hosts = offers.values().stream()
+                .flatMap(List::stream)
+                .map(offer -> offer.place().host())
+                .collect(Collectors.toSet());
+        // A container that was recreated at another port has two claims with one id, which differ in their times.
+        Set<List<?>> served = ownership.served().stream()
+                .flatMap(List::stream)
+                .map(claim -> List.of(claim.node(), claim.id(), claim.since(), claim.gone()))
+                .collect(Collectors.toSet());
+        Map<NodeName, List<PublishedPortService>> owned = new TreeMap<>(offers);
+        owned.replaceAll((node, services) -> services.stream()
+                .filter(offer -> offer.section() != ServicesYamlSection.HTTP
+                        || served.contains(List.of(node, offer.key(), offer.since(), offer.gone())))
+                .toList());
+        return new HttpLabelHostOwners(
+                owned,
+                ownership.refused().stream()
+                        .filter(refusal -> hosts.contains(refusal.claim().host().text()))
+                        .toList());
+    }
+
+    /** Returns the claims that lost a host name in a conflict between Traefik's labels and {@code outrider.http}. */
+    List<RejectedHostNameClaim> contested() {
+        return refusals.stream().filter(HttpLabelHostOwners::isBetweenKinds).toList();
+    }
+
+    private static boolean isBetweenKinds(RejectedHostNameClaim refusal) {
+        Claim.Source loser = refusal.claim().source();
+        return switch (refusal.kind()) {
+            case CONTESTED -> refusal.holder().orElseThrow().source() != loser;
+            case GUARDED -> loser == Claim.Source.OUTRIDER;
+            case WRITTEN, NOT_LISTED, NODE_NAME, REPLACED, SECOND_COPY -> false;
+        };
+    }
+
+    /** Returns the containers that were refused their host, for {@code outrider discovered}. */
+    List<NotReached> refused() {
+        List<RejectedHostNameClaim> contested = contested();
+        return refusals.stream()
+                .filter(refusal -> contested.contains(refusal)
+                        || (refusal.claim().source() == Claim.Source.OUTRIDER
+                                && refusal.kind() != RejectedHostNameClaim.Kind.WRITTEN))
+                .map(refusal -> new NotReached(
+                        refusal.claim().description(), refusal.claim().host().text(), refusal.reason()))
+                .toList();
+    }
+}

@@ -1,0 +1,98 @@
+package org.bolabaden.outrider.fleet.gone;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
+import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
+import org.bolabaden.outrider.support.observe.PrintableText;
+
+/** A {@link GoneServicesReport} as JSON. An invalid entry is left out, and the others hold. */
+@RegisterForReflection(ignoreNested = false)
+public record GoneServicesReportJson(
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Missing> missing,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Forgotten> forgotten)
+        implements JsonRecord {
+
+    static final int MAX = 5_000;
+    private static final int LONGEST_TEXT = 600;
+    private static final long LATEST_SECOND = 1L << 40;
+    private static final int HIGHEST_PORT = 65_535;
+
+    record Missing(
+            String kind,
+            String host,
+            int port,
+            String asker,
+            String absence,
+            Instant since,
+            String why,
+            String container)
+            implements SkipIfInvalidRecord {
+
+        static Missing of(MissingServiceNotice one) {
+            StoredRouteClaimKey name = one.name();
+            return new Missing(
+                    name.kind().word(),
+                    name.host(),
+                    name.port(),
+                    name.asker(),
+                    one.absence().word(),
+                    one.since(),
+                    one.why(),
+                    one.container());
+        }
+
+        Stream<MissingServiceNotice> read() {
+            boolean valid =
+                    host.matches("(?:[*][.])?[A-Za-z0-9][A-Za-z0-9._-]{0,252}") && port >= 0 && port <= HIGHEST_PORT;
+            if (!valid || !isPlausible(since)) {
+                return Stream.empty();
+            }
+            return LowerCaseEnum.of(StoredRouteClaimKey.Kind.values(), kind).stream()
+                    .map(known -> new MissingServiceNotice(
+                            new StoredRouteClaimKey(known, host, port, line(asker)),
+                            LowerCaseEnum.of(MissingServiceReason.values(), absence).orElse(MissingServiceReason.UNKNOWN),
+                            since,
+                            line(why),
+                            container.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,252}") ? container : ""));
+        }
+    }
+
+    record Forgotten(String node, String name, Instant at, boolean over) implements SkipIfInvalidRecord {
+
+        Stream<ForgottenServiceTombstone> read() {
+            return HostName.isValid(node) && isPlausible(at)
+                    ? Stream.of(new ForgottenServiceTombstone(new NodeName(node), line(name), at, over))
+                    : Stream.empty();
+        }
+    }
+
+    private static String line(String text) {
+        return PrintableText.line(text, LONGEST_TEXT);
+    }
+
+    /** A time at the end of the range would overflow when a duration is added to it. */
+    private static boolean isPlausible(Instant time) {
+        return time.getEpochSecond() >= 0 && time.getEpochSecond() < LATEST_SECOND;
+    }
+
+    public static GoneServicesReportJson of(GoneServicesReport report) {
+        return new GoneServicesReportJson(
+                report.missing().stream().map(Missing::of).toList(),
+                report.forgotten().stream()
+                        .map(note -> new Forgotten(note.node().value(), note.id(), note.at(), note.over()))
+                        .toList());
+    }
+
+    public GoneServicesReport toReport() {
+        return new GoneServicesReport(
+                missing.stream().flatMap(Missing::read).limit(MAX).toList(),
+                forgotten.stream().flatMap(Forgotten::read).limit(MAX).toList());
+    }
+}

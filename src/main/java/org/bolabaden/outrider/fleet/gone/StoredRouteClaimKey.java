@@ -1,0 +1,54 @@
+package org.bolabaden.outrider.fleet.gone;
+
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
+import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
+
+/**
+ * The key by which a {@link Claim} is stored and told when its container is gone.
+ *
+ * @param host a host name, or the name of a container with {@code outrider.tcp}
+ * @param port the port of a passed name or of {@code outrider.tcp}; else 0
+ * @param asker the router with its provider, or the {@link Claim#id} of a label of Outrider's
+ */
+public record StoredRouteClaimKey(Kind kind, String host, int port, String asker) {
+
+    /** The kinds of label. */
+    public enum Kind implements LowerCaseEnum {
+        ROUTE,
+        PASSED,
+        OWN_LABEL
+    }
+
+    public static StoredRouteClaimKey of(Claim claim) {
+        String name = claim.asker().name();
+        String host = claim.hasHost() ? claim.host().text() : name;
+        return claim.source() == Claim.Source.OUTRIDER
+                ? new StoredRouteClaimKey(Kind.OWN_LABEL, host, claim.port(), claim.id())
+                : new StoredRouteClaimKey(claim.isPassed() ? Kind.PASSED : Kind.ROUTE, host, claim.port(), name);
+    }
+
+    /** Returns the {@link Claim#id} of its claim. */
+    public String id() {
+        return switch (kind) {
+            case ROUTE -> host + " " + asker;
+            case PASSED -> sniName().toString();
+            case OWN_LABEL -> asker;
+        };
+    }
+
+    SniName sniName() {
+        return new SniName(host, port);
+    }
+
+    /** Returns false for a container with {@code outrider.tcp}, which has a port and no host name. */
+    public boolean hasHost() {
+        return kind != Kind.OWN_LABEL || port == 0;
+    }
+
+    /** Returns true if a container's label asks for the name, and not a file of Traefik. */
+    public boolean isOfDocker() {
+        return kind == Kind.OWN_LABEL || asker.endsWith("@" + LabelConfigParser.PROVIDER);
+    }
+}

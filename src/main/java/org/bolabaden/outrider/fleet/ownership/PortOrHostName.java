@@ -1,0 +1,74 @@
+package org.bolabaden.outrider.fleet.ownership;
+
+import java.util.Comparator;
+import java.util.Locale;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
+
+/**
+ * A port or a name that one application holds.
+ *
+ * @param host the host name; empty for a port
+ * @param detail the port, or a hash of a route's rule, which may have a secret in it
+ */
+public record PortOrHostName(Kind kind, String host, String detail) implements Comparable<PortOrHostName> {
+    private static final Comparator<PortOrHostName> ORDER = Comparator.comparing(PortOrHostName::kind)
+            .thenComparing(PortOrHostName::host)
+            .thenComparing(PortOrHostName::detail);
+
+    /** The kinds of label that ask for a place. */
+    public enum Kind implements LowerCaseEnum {
+        /** The label {@code outrider.tcp}. */
+        PORT,
+        /** The label {@code outrider.http}. */
+        SITE,
+        /** An HTTP router of Traefik. */
+        ROUTE,
+        /** A router whose connections are passed through. */
+        PASSED
+    }
+
+    public static PortOrHostName port(int port) {
+        return new PortOrHostName(Kind.PORT, "", String.valueOf(port));
+    }
+
+    public static PortOrHostName site(String host) {
+        return new PortOrHostName(Kind.SITE, host.toLowerCase(Locale.ROOT), "");
+    }
+
+    public static PortOrHostName route(String host, String rule) {
+        return new PortOrHostName(Kind.ROUTE, host, Integer.toHexString(rule.hashCode()));
+    }
+
+    public static PortOrHostName passed(String host, int port) {
+        return new PortOrHostName(Kind.PASSED, host, String.valueOf(port));
+    }
+
+    /** Returns the place of a service that containers' labels have made. */
+    public static PortOrHostName of(Service service) {
+        return service.route()
+                .map(route -> route(route.host().text(), route.rule()))
+                .orElseGet(() -> service.port().isPresent()
+                        ? port(service.port().getAsInt())
+                        : site(service.name().value()));
+    }
+
+    public boolean isPort() {
+        return kind == Kind.PORT;
+    }
+
+    /** Returns true if Docker tells of the claims to this place, and false if Traefik does. */
+    public boolean isByOwnLabel() {
+        return kind == Kind.PORT || kind == Kind.SITE;
+    }
+
+    @Override
+    public int compareTo(PortOrHostName other) {
+        return ORDER.compare(this, other);
+    }
+
+    @Override
+    public String toString() {
+        return isPort() ? "port " + detail : host;
+    }
+}

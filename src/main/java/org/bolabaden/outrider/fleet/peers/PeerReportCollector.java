@@ -1,0 +1,131 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import io.vertx.core.Vertx;
+import java.net.URI;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Peers;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.peers.proof.PeerToken;
+import org.bolabaden.outrider.support.names.HostResolver;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks each peer for its {@link NodeReport}, one request at a time, on a kept connection. An unchanged report is not
+ * sent again (ETag). A peer that does not answer does not delay the requests to the others.
+ */
+public final class PeerReportCollector implements AutoCloseable {
+    /**
+     * The request header that says for how many milliseconds the peer may hold its answer, waiting for its offers to
+     * differ from the report named by {@code If-None-Match}. Earlier releases ignore it and answer at once.
+     */
+    public static final String WAIT = "X-Outrider-Wait";
+
+    /** The request header that names the node whose report is wanted, in place of the asked peer's own. */
+    public static final String ABOUT = "X-Outrider-About";
+
+    static final Duration DEADLINE = Duration.ofMillis(1_500);
+
+    private final Vertx vertx;
+    private final HostResolver names;
+    private final PeerReportStage listener;
+    private final PeerToken token;
+    private final Lines direct = new Lines();
+    // Relayed requests have a client of their own, because the direct connection to a peer may be held by a waiting
+    // request.
+    private final Lines relayed = new Lines();
+    private Map<NodeName, URI> urls = Map.of();
+    private @Nullable Peers settings;
+    private volatile boolean waiting;
+
+    /**
+     * Creates an exchange that asks no peer yet.
+     *
+     * @param listener is called on a worker thread; calls about one peer never overlap
+     */
+    public PeerReportCollector(Vertx vertx, PeerToken token, PeerReportStage listener) {
+        this.vertx = vertx;
+        this.token = token;
+        this.names = HostResolver.forClients(vertx);
+        this.listener = listener;
+    }
+
+    /**
+     * Polls exactly these peers from now on. Any thread may call this.
+     *
+     * @param news true to ask the peers to answer at once when their offers change
+     */
+    public synchronized void follow(Peers how, Map<NodeName, URI> wanted, boolean news) {
+        waiting = news;
+        if (!how.equals(settings)) {
+            close();
+            settings = how;
+        }
+        urls = wanted;
+        direct.keep(
+                wanted.entrySet().stream()
+                        .map(one -> new PeerPollTarget(one.getKey(), one.getValue(), one.getKey()))
+                        .toList(),
+                how,
+                () -> waiting);
+    }
+
+    /**
+     * Asks for the reports of exactly these nodes, each at the peer that the map gives as its relay. Any thread may
+     * call this.
+     */
+    synchronized void askOthers(Map<NodeName, NodeName> relays) {
+        Peers how = settings;
+        if (how != null) {
+            relayed.keep(
+                    relays.entrySet().stream()
+                            .flatMap(one -> Stream.ofNullable(urls.get(one.getValue()))
+                                    .map(url -> new PeerPollTarget(one.getValue(), url, one.getKey())))
+                            .toList(),
+                    how,
+                    () -> false);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        urls = Map.of();
+        direct.close();
+        relayed.close();
+    }
+
+    /** A group of loops that poll peers for their reports, and the HTTP client that they share. */
+    private final class Lines {
+        private final Map<PeerPollTarget, SinglePeerPoller> open = new HashMap<>();
+        private @Nullable PeerClient client;
+
+        void keep(List<PeerPollTarget> wanted, Peers how, BooleanSupplier waits) {
+            Set<PeerPollTarget> kept = Set.copyOf(wanted);
+            open.entrySet().stream()
+                    .filter(one -> !kept.contains(one.getKey()))
+                    .forEach(one -> one.getValue().close());
+            open.keySet().retainAll(kept);
+            if (!wanted.isEmpty()) {
+                PeerClient shared =
+                        client == null ? new PeerClient(vertx, names, how, DEADLINE, listener::looked) : client;
+                client = shared;
+                wanted.forEach(line -> open.computeIfAbsent(
+                        line, none -> new SinglePeerPoller(vertx, shared, listener, line, how, token, waits)));
+            }
+        }
+
+        void close() {
+            open.values().forEach(SinglePeerPoller::close);
+            open.clear();
+            if (client != null) {
+                client.close();
+                client = null;
+            }
+        }
+    }
+}

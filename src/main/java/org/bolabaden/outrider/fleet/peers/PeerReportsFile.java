@@ -1,0 +1,58 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.json.JsonRecord;
+
+/**
+ * The file {@code peers.json} in the state directory, which holds the peers' last reports. With it, a drain that was
+ * made on an unreachable node still holds after a restart.
+ */
+public record PeerReportsFile(Path path) {
+    private static final String NAME = "peers.json";
+    private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "what peers said");
+
+    @RegisterForReflection
+    private record Stored(List<NodeReportJson> peers) implements JsonRecord {
+        Map<NodeName, NodeReport> toReports() {
+            Map<NodeName, NodeReport> reports = new HashMap<>();
+            peers.stream().map(NodeReportJson::toReport).forEach(report -> reports.put(report.node(), report));
+            return reports;
+        }
+    }
+
+    /** Returns the peers' file in that state directory. */
+    public static PeerReportsFile in(Path stateDirectory) {
+        return new PeerReportsFile(stateDirectory.resolve(NAME));
+    }
+
+    /**
+     * Reads the peers' last reports.
+     *
+     * @return no reports if the file does not exist yet
+     * @throws IOException when the file cannot be read, or holds something else
+     */
+    public Map<NodeName, NodeReport> read() throws IOException {
+        return FILE.read(path, Stored::toReports).orElse(Map.of());
+    }
+
+    /**
+     * Writes the peers' reports atomically. They are on the disk when this method returns.
+     *
+     * @throws IOException when the write fails; the file is then unchanged
+     */
+    public void write(Peers fleet) throws IOException {
+        FILE.write(
+                path,
+                new Stored(fleet.members().stream()
+                        .flatMap(member -> member.view().stream())
+                        .map(NodeReportJson::of)
+                        .toList()));
+    }
+}

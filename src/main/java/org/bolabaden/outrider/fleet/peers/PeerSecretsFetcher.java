@@ -1,0 +1,161 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.distribution.editions.ReplicationPeers;
+import org.bolabaden.outrider.config.registry.ObservedNodeAddresses;
+import org.bolabaden.outrider.config.registry.RegistryVersion;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificateSource;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
+import org.bolabaden.outrider.fleet.peers.proof.EncryptedKeyExchange;
+import org.bolabaden.outrider.fleet.peers.proof.PeerHmacKey;
+import org.bolabaden.outrider.fleet.peers.proof.PeerRequestNonces;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostResolver;
+
+/**
+ * Fetches certificates with their private keys, and the registry, from peers. {@link EncryptedKeyExchange} protects them on the way.
+ * They are fetched directly even if a store carries the reports.
+ */
+public final class PeerSecretsFetcher implements PeerCertificateSource, ReplicationPeers {
+    private static final int OK = 200;
+    private static final int NOT_AUTHORIZED = 401;
+    // The deadline is generous, because the first exchange of a process loads the ciphers on both sides.
+    private static final Duration DEADLINE = Duration.ofSeconds(3);
+
+    private final Vertx vertx;
+    private final HostResolver names;
+    private final PeerReportStage peers;
+    private final Supplier<NodeSettings> settings;
+
+    public PeerSecretsFetcher(Vertx vertx, PeerReportStage peers, Supplier<NodeSettings> settings) {
+        this.vertx = vertx;
+        this.names = HostResolver.forClients(vertx);
+        this.peers = peers;
+        this.settings = settings;
+    }
+
+    /** Returns each peer's report of its certificates, and whether the peer answers. */
+    static List<PeerCertificates> of(Peers fleet) {
+        return fleet.members().stream()
+                .map(peer -> new PeerCertificates(
+                        peer.node(),
+                        switch (peer.contact()) {
+                            case UNKNOWN -> PeerCertificates.Contact.UNKNOWN;
+                            case UP -> PeerCertificates.Contact.UP;
+                            case DOWN -> PeerCertificates.Contact.DOWN;
+                        },
+                        peer.heardView().flatMap(NodeReport::certificates)))
+                .toList();
+    }
+
+    @Override
+    public List<PeerCertificates> all() {
+        return of(peers.fleet());
+    }
+
+    @Override
+    public String fetch(NodeName peer, String fingerprint) throws IOException, InterruptedException {
+        return sealed(peer, listedAt(peer), EncryptedKeyExchange.PATH + fingerprint, fingerprint);
+    }
+
+    @Override
+    public Map<NodeName, RegistryVersion> editions() {
+        return peers.membership().editions();
+    }
+
+    @Override
+    public boolean isListed(NodeName node) {
+        return peers.membership().isListed(node);
+    }
+
+    @Override
+    public ObservedNodeAddresses known() {
+        return peers.membership().known();
+    }
+
+    @Override
+    public String fetchEdition(NodeName peer) throws IOException, InterruptedException {
+        CallingPeerInfo call = peers.membership().fetchable().get(peer);
+        return sealed(
+                peer,
+                call == null ? listedAt(peer) : callingFrom(call),
+                EncryptedKeyExchange.REGISTRY,
+                EncryptedKeyExchange.REGISTRY);
+    }
+
+    private String listedAt(NodeName peer) throws IOException {
+        URI url = peers.fleet().of(peer).map(Peer::url).orElseThrow(() -> new IOException(peer + " is not a peer"));
+        return url.toString().replaceFirst("/+$", "");
+    }
+
+    private String callingFrom(CallingPeerInfo call) throws IOException {
+        try {
+            return (settings.get().api().tls().isPresent() ? "https://" : "http://")
+                    + new Endpoint(call.source(), call.port());
+        } catch (IllegalArgumentException unusable) {
+            throw new IOException("it announces no API port", unusable);
+        }
+    }
+
+    private String sealed(NodeName peer, String base, String path, String what)
+            throws IOException, InterruptedException {
+        NodeSettings now = settings.get();
+        EncryptedKeyExchange seal = new EncryptedKeyExchange();
+        PeerHmacKey key = EncryptedKeyExchange.keyOf(
+                peers.token().keyForCertificates(now.peers().tokenFile()), what, seal.publicKey());
+        String url = base + path;
+        NodeSettings.Peers how = now.peers().showing(now.clientCredentials());
+        try (PeerClient client = new PeerClient(vertx, names, how, DEADLINE, look -> {})) {
+            PeerClient.Answer first = ask(client, url, Map.of());
+            String nonce = PeerRequestNonces.nonceIn(String.join(", ", first.headers().getAll("WWW-Authenticate")))
+                    .orElseThrow(() -> refusal(first));
+            PeerRequestNonces question =
+                    new PeerRequestNonces(peer.value(), nonce, peers.token().random());
+            PeerClient.Answer answer = ask(
+                    client,
+                    url,
+                    Map.of(
+                            "Authorization",
+                            question.header(key),
+                            EncryptedKeyExchange.HEADER,
+                            seal.publicKey(),
+                            CallingPeerInfo.HEADER,
+                            peers.introduction()));
+            if (answer.status() != OK) {
+                throw refusal(answer);
+            }
+            return seal.open(answer.body().toString(), key, question);
+        } catch (GeneralSecurityException foreign) {
+            throw new IOException("the answer is not encrypted with the token of peers.token_file", foreign);
+        }
+    }
+
+    private PeerClient.Answer ask(PeerClient client, String url, Map<String, String> headers)
+            throws IOException, InterruptedException {
+        Promise<PeerClient.Answer> answer = Promise.promise();
+        // The whole request runs on one event loop. From this thread, the response could end before its handler is set.
+        vertx.getOrCreateContext()
+                .runOnContext(_ -> client.get(url, headers, DEADLINE, () -> {}).onComplete(answer));
+        return VertxHttpClient.await(answer.future(), DEADLINE);
+    }
+
+    private static IOException refusal(PeerClient.Answer answer) {
+        return new IOException("HTTP " + answer.status()
+                + (answer.status() == NOT_AUTHORIZED
+                        ? ": it has a different token in peers.token_file"
+                        : NodeReportJson.problem(answer.body().getBytes())
+                                .map(why -> ": " + why)
+                                .orElse("")));
+    }
+}

@@ -1,0 +1,119 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
+import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeAddressTransitions;
+import org.bolabaden.outrider.fleet.discovery.services.UnrequestedLoadBalancingNotices;
+import org.bolabaden.outrider.fleet.docker.RouterLabelSettings;
+import org.bolabaden.outrider.fleet.gone.GoneService;
+import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
+import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
+import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
+
+/** What one decision leaves to the next. Immutable. */
+public final class PreviousRoutingState {
+
+    final RouterLabelSettings labels;
+    final LocalRouteClaims own;
+    final FleetAdvertisedRoutes offers;
+    final NodeAddressTransitions moves;
+    final Set<Integer> ports;
+    final UnrequestedLoadBalancingNotices pools;
+    final LabelErrorDebouncer faults;
+    final Optional<DiscoveredState> state;
+    final RoutingStepCache.Kept results;
+    final GoneServicesState gone;
+    final RouteHolderElectionStepResult holders;
+
+    PreviousRoutingState(
+            RouterLabelSettings labels,
+            LocalRouteClaims own,
+            FleetAdvertisedRoutes offers,
+            NodeAddressTransitions moves,
+            Set<Integer> ports,
+            UnrequestedLoadBalancingNotices pools,
+            LabelErrorDebouncer faults,
+            Optional<DiscoveredState> state,
+            RoutingStepCache.Kept results,
+            GoneServicesState gone,
+            RouteHolderElectionStepResult holders) {
+        this.labels = labels;
+        this.own = own;
+        this.offers = offers;
+        this.moves = moves;
+        this.ports = ports;
+        this.pools = pools;
+        this.faults = faults;
+        this.state = state;
+        this.results = results;
+        this.gone = gone;
+        this.holders = holders;
+    }
+
+    /**
+     * Returns the memory with which a process begins.
+     *
+     * @param mark becomes the mark of this node's requests, unless one was saved
+     */
+    public static PreviousRoutingState of(SavedRouting saved, Configuration files, HopSecret mark, Instant now) {
+        ConfiguredNodes members = ConfiguredNodes.of(files);
+        FleetAdvertisedRoutes offers = new FleetAdvertisedRoutes(
+                saved.routesFor(members.self()), saved.containers().services(), members.nodes(), Map.of(), Set.of());
+        return new PreviousRoutingState(
+                RouterLabelSettings.restored(saved.labels()),
+                LocalRouteClaims.restored(offers, members.self(), mark, now),
+                offers,
+                NodeAddressTransitions.NONE,
+                saved.containers().ports(),
+                new UnrequestedLoadBalancingNotices(saved.owners().pools()),
+                LabelErrorDebouncer.NONE,
+                Optional.empty(),
+                RoutingStepCache.Kept.NONE,
+                GoneServicesState.restored(saved.gone()),
+                RouteHolderElectionStepResult.restored(saved, members.self()));
+    }
+
+    /** Returns this memory without the results that only save time, for a test that they do no more than that. */
+    public PreviousRoutingState withoutResults() {
+        return new PreviousRoutingState(
+                labels, own, offers, moves, ports, pools, faults, state, RoutingStepCache.Kept.NONE, gone, holders);
+    }
+
+    /** Returns true if {@code outrider forget} has anything to end for this host, service or port. */
+    boolean canForget(String name) {
+        return !goneNames(name).isEmpty() || !holders.toForget(name).isEmpty();
+    }
+
+    private List<GoneService> goneNames(String name) {
+        return gone.names().map(known -> known.toForget(name)).orElse(List.of());
+    }
+
+    /** Returns this memory after {@code outrider forget}: the name's outage has ended, and its holder has given it up. */
+    public PreviousRoutingState forgetting(String name, Instant now) {
+        List<GoneService> names = goneNames(name);
+        Set<PortOrHostName> places = new HashSet<>(holders.toForget(name));
+        names.forEach(one -> places.addAll(holders.toForget(
+                one.name().hasHost()
+                        ? one.name().host()
+                        : String.valueOf(one.name().port()))));
+        return new PreviousRoutingState(
+                labels,
+                own,
+                offers,
+                moves,
+                ports,
+                pools,
+                faults,
+                state,
+                results,
+                gone.forgetting(names, now),
+                holders.forgetting(places));
+    }
+}

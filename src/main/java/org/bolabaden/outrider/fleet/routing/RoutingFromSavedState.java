@@ -1,0 +1,50 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.time.Instant;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshotFile;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
+import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
+import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
+import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
+import org.bolabaden.outrider.health.drain.Drains;
+
+/** Decides the routing from the state that the sidecar saved last, for commands that work without it. */
+public final class RoutingFromSavedState {
+
+    private RoutingFromSavedState() {}
+
+    /** Returns how many services the fleet's labels add to the registry. */
+    public static int count(NodeSettings settings, Registry registry) {
+        return added(settings, registry).services().size() - registry.services().size();
+    }
+
+    /** Returns the registry with the discovered services added; unchanged if discovery is off. */
+    public static Registry added(NodeSettings settings, Registry registry) {
+        if (settings.discovery().isEmpty()) {
+            return registry;
+        }
+        Instant now = Instant.now();
+        Configuration files = new Configuration(settings, registry, now);
+        // The sidecar reports an unreadable file. A command goes on without that file's services.
+        SavedRouting saved = new RoutingStateStore(settings.stateDir(), event -> {}).last();
+        FleetRoutingInput facts = new FleetRoutingInput(
+                files,
+                FleetRoutingInput.OwnNode.unread(new NodeCaCertificates().text(settings)),
+                LatestPeerReports.NONE,
+                new FleetRoutingInput.LinkFacts(
+                        HopProbeSnapshotFile.in(settings.stateDir()).read(),
+                        saved.links(files),
+                        saved.owners().dead()),
+                PassthroughObservedState.NONE,
+                Drains.NONE,
+                now);
+        return FleetRouting.decide(facts, PreviousRoutingState.of(saved, files, HopSecret.random(), now))
+                .running()
+                .registry();
+    }
+}

@@ -1,0 +1,145 @@
+package org.bolabaden.outrider.fleet.routing.names;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniRouteStatus;
+import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
+import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+
+/** Lists the names and ports that containers ask for, on all nodes, with what the decision has refused. Pure. */
+public final class ContainerRequestedHosts {
+
+    private final ForwardingMethodSelector fleet;
+    private final ServicesFromOutriderLabels labelled;
+    private final Map<String, List<RejectedHostNameClaim>> refusedByHost;
+    private final Map<SniName, SniRouteStatus> passed;
+
+    public ContainerRequestedHosts(
+            ForwardingMethodSelector fleet, HostNameOwners owners, ServicesFromOutriderLabels labelled, List<SniRouteStatus> passed) {
+        this.fleet = fleet;
+        this.labelled = labelled;
+        this.refusedByHost = owners.ownership().refused().stream()
+                .collect(Collectors.groupingBy(refusal -> refusal.claim().host().text()));
+        this.passed = passed.stream().collect(Collectors.toMap(SniRouteStatus::name, name -> name));
+    }
+
+    static int port(EntryPointScheme scheme) {
+        return scheme == EntryPointScheme.HTTPS ? RequestedHostPortTable.HTTPS : RequestedHostPortTable.HTTP;
+    }
+
+    /**
+     * Returns the rows for the {@link RequestedHostPortTable}.
+     *
+     * @param traefik this node's Traefik; until it was read, the offers that an earlier process saved stand for it
+     */
+    public Stream<RequestedHostPort> all(FleetRouteClaims claims, Optional<TraefikConfig> traefik) {
+        NodeName self = fleet.self();
+        EntryPoints visitors = fleet.own().map(NodeRouteAdvertisement::entryPoints).orElse(EntryPoints.UNKNOWN);
+        return Stream.of(
+                        traefik.stream()
+                                .flatMap(config ->
+                                        new RouterRequestedHosts(self, config, visitors).all(this::refusalOfOwn)),
+                        fleet.offers().entrySet().stream()
+                                .filter(node ->
+                                        traefik.isEmpty() || !node.getKey().equals(self))
+                                .flatMap(node -> ofTraefik(node.getKey(), node.getValue(), claims)),
+                        rows(claims, claim -> claim.source() == Claim.Source.OUTRIDER))
+                .flatMap(Function.identity());
+    }
+
+    private Optional<String> refusalOfOwn(Router router, String host) {
+        return fleet.own().stream()
+                .flatMap(own -> refusedByHost.containsKey(host) ? own.routes().stream() : Stream.empty())
+                .filter(route ->
+                        route.host().text().equals(host) && route.router().equals(router.shortName()))
+                .flatMap(route -> refusal(fleet.self(), host, route.rule()).stream())
+                .findFirst();
+    }
+
+    private Optional<String> refusal(NodeName node, String host, String rule) {
+        return refusedByHost.getOrDefault(host, List.of()).stream()
+                .filter(refusal -> refusal.claim().node().equals(node)
+                        && refusal.claim().requests().rule().equals(rule))
+                .map(RejectedHostNameClaim::reason)
+                .findFirst();
+    }
+
+    private Stream<RequestedHostPort> ofTraefik(NodeName node, NodeRouteAdvertisement offers, FleetRouteClaims claims) {
+        Stream<RequestedHostPort> home = offers.home().stream()
+                .flatMap(router -> router.schemes().stream()
+                        .map(scheme -> new RequestedHostPort(
+                                router.host().text(),
+                                port(scheme),
+                                RequestedHostPort.Source.HTTP_ROUTER,
+                                Optional.of(node),
+                                "for " + router.host(),
+                                Optional.of(atHome(node)))));
+        return Stream.of(
+                        rows(claims, claim -> claim.node().equals(node) && claim.source() == Claim.Source.TRAEFIK),
+                        home,
+                        rows(claims, claim -> claim.node().equals(node) && claim.isPassed()))
+                .flatMap(Function.identity());
+    }
+
+    private static String atHome(NodeName node) {
+        return node + " keeps it local only; 'outrider discovered' on " + node + " says why";
+    }
+
+    private Stream<RequestedHostPort> rows(FleetRouteClaims claims, Predicate<Claim> wanted) {
+        return claims.all().stream().filter(wanted.and(Claim::runs)).flatMap(this::rows);
+    }
+
+    private Stream<RequestedHostPort> rows(Claim claim) {
+        RequestedHostPort.Source source =
+                switch (claim.source()) {
+                    case TRAEFIK, CLIENT_CERTIFICATE -> RequestedHostPort.Source.HTTP_ROUTER;
+                    case TCP_ROUTER -> RequestedHostPort.Source.TCP_ROUTER;
+                    case OUTRIDER -> RequestedHostPort.Source.OWN_LABEL;
+                };
+        String asker = claim.asker().name();
+        Optional<String> refusal = refusal(claim);
+        return ports(claim)
+                .map(port -> new RequestedHostPort(
+                        claim.host().text(), port, source, Optional.of(claim.node()), asker, refusal));
+    }
+
+    /** Returns the ports at which the claim's clients arrive. */
+    static Stream<Integer> ports(Claim claim) {
+        if (claim.source() == Claim.Source.TRAEFIK) {
+            return claim.requests().priorities().keySet().stream().map(ContainerRequestedHosts::port);
+        }
+        return claim.port() > 0
+                ? Stream.of(claim.port())
+                : Stream.of(RequestedHostPortTable.HTTP, RequestedHostPortTable.HTTPS);
+    }
+
+    private Optional<String> refusal(Claim claim) {
+        if (claim.sharing() == Claim.Sharing.LOCAL_ONLY) {
+            return Optional.of(atHome(claim.node()));
+        }
+        if (claim.isPassed()) {
+            return Optional.ofNullable(passed.get(SniName.ofClaim(claim)))
+                    .map(SniRouteStatus::reason)
+                    .filter(reason -> !reason.isEmpty());
+        }
+        return claim.hasHost()
+                ? refusal(claim.node(), claim.host().text(), claim.requests().rule())
+                : labelled.whyNotAtItsPort(claim);
+    }
+}

@@ -1,0 +1,89 @@
+package org.bolabaden.outrider.fleet.routing.names;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
+
+/**
+ * Lists the names and ports that the routers of this node's Traefik ask for. Pure.
+ *
+ * @param visitors the entry points for visitors
+ */
+record RouterRequestedHosts(NodeName self, TraefikConfig traefik, EntryPoints visitors) {
+
+    /**
+     * Returns the rows for the {@link RequestedHostPortTable}.
+     *
+     * @param refusals gives Outrider's reason for refusing a router its host
+     */
+    Stream<RequestedHostPort> all(BiFunction<Router, String, Optional<String>> refusals) {
+        Stream<Router> routers =
+                Stream.concat(traefik.http().routers().values().stream(), traefik.tcp().routers().values().stream());
+        return Stream.concat(
+                routers.filter(router -> !router.provider().equals("internal")).flatMap(router -> of(router, refusals)),
+                traefik.entryPoints().values().stream()
+                        .flatMap(one -> domains(
+                                one.definition().at("http", "tls"),
+                                Stream.of(port(one)),
+                                one.name(),
+                                Optional.empty())));
+    }
+
+    private Stream<RequestedHostPort> of(Router router, BiFunction<Router, String, Optional<String>> refusals) {
+        Optional<String> error = router.refusal().map(why -> "Traefik refuses it: " + why);
+        Set<String> named = Rule.readOrGuess(router.ruleText()).hosts();
+        RequestedHostPort.Source source =
+                router.protocol() == Protocol.HTTP ? RequestedHostPort.Source.HTTP_ROUTER : RequestedHostPort.Source.TCP_ROUTER;
+        Stream<RequestedHostPort> hosts = (named.isEmpty() ? Stream.of("") : named.stream())
+                .flatMap(host -> ports(router)
+                        .map(port -> new RequestedHostPort(
+                                host,
+                                port,
+                                source,
+                                Optional.of(self),
+                                router.shortName(),
+                                error.or(() -> refusals.apply(router, host)))));
+        return Stream.concat(hosts, domains(router.definition().at("tls"), ports(router), router.shortName(), error));
+    }
+
+    private Stream<RequestedHostPort> domains(
+            TraefikConfigTree tls, Stream<Integer> ports, String asker, Optional<String> refusal) {
+        List<String> names = tls.at("domains").items().stream()
+                .flatMap(domain ->
+                        Stream.concat(Stream.of(domain.at("main").text()), domain.at("sans").texts().stream()))
+                .filter(name -> !name.isEmpty())
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .toList();
+        return ports.flatMap(port -> names.stream()
+                .map(name -> new RequestedHostPort(
+                        name, port, RequestedHostPort.Source.TLS_DOMAINS, Optional.of(self), asker, refusal)));
+    }
+
+    private Stream<Integer> ports(Router router) {
+        List<Integer> ports = router.entryPoints().stream()
+                .flatMap(name -> Stream.ofNullable(traefik.entryPoints().get(name)))
+                .map(this::port)
+                .toList();
+        return ports.isEmpty() ? Stream.of(0) : ports.stream();
+    }
+
+    private int port(EntryPoint entryPoint) {
+        return Stream.of(EntryPointScheme.values())
+                .filter(scheme -> visitors.of(scheme).equals(Optional.of(entryPoint.name())))
+                .map(ContainerRequestedHosts::port)
+                .findFirst()
+                .orElse(entryPoint.port());
+    }
+}

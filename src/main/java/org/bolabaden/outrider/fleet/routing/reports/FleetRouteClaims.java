@@ -1,0 +1,151 @@
+package org.bolabaden.outrider.fleet.routing.reports;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.passthrough.RecentlyStoppedSni;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
+import org.bolabaden.outrider.fleet.gone.MissingServiceNotice;
+import org.bolabaden.outrider.fleet.gone.StoredRouteClaimKey;
+import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.Claim.Asker;
+import org.bolabaden.outrider.fleet.ownership.Claim.Guard;
+import org.bolabaden.outrider.fleet.ownership.Claim.Requests;
+import org.bolabaden.outrider.fleet.ownership.Claim.Sharing;
+import org.bolabaden.outrider.fleet.ownership.Claim.Source;
+import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one place where routes, passed names and containers with Outrider's labels become {@link Claim}s. Pure.
+ *
+ * @param all the stopped ones included: node by node those of Traefik, and then those of Outrider's labels
+ * @param routes the route behind each claim of an HTTP router
+ */
+public record FleetRouteClaims(List<Claim> all, Map<Claim, AdvertisedRoute> routes) {
+
+    public static FleetRouteClaims of(Map<NodeName, NodeRouteAdvertisement> traefik, Map<NodeName, List<PublishedPortService>> containers) {
+        List<Claim> all = new ArrayList<>();
+        Map<Claim, AdvertisedRoute> routes = new LinkedHashMap<>();
+        traefik.forEach((node, offers) -> {
+            for (AdvertisedRoute route : offers.routes()) {
+                all.add(ofRoute(node, route));
+                routes.putIfAbsent(all.getLast(), route);
+            }
+            offers.passed().claims().forEach(name -> all.add(ofPassed(node, name)));
+            offers.passed().stopped().forEach(name -> all.add(ofStopped(node, name)));
+        });
+        containers.forEach((node, offers) -> offers.forEach(container -> all.add(ofLabel(node, container))));
+        return new FleetRouteClaims(List.copyOf(all), routes);
+    }
+
+    /** Returns the claims of one node. */
+    public static FleetRouteClaims of(NodeName node, Optional<NodeRouteAdvertisement> traefik, List<PublishedPortService> containers) {
+        return of(traefik.map(offers -> Map.of(node, offers)).orElse(Map.of()), Map.of(node, containers));
+    }
+
+    /** Returns how many of the stopped claims are over by now. A claim ends so without any news from its node. */
+    public long forgotten(Instant now) {
+        return all.stream()
+                .filter(claim -> !claim.runs() && claim.source() != Source.OUTRIDER)
+                .filter(claim -> StoppedContainerClaimRetention.isOver(claim.gone().orElseThrow(), now))
+                .count();
+    }
+
+    public Optional<AdvertisedRoute> route(Claim claim) {
+        return Optional.ofNullable(routes.get(claim));
+    }
+
+    private static Claim ofRoute(NodeName node, AdvertisedRoute route) {
+        Map<EntryPointScheme, Integer> priorities = new EnumMap<>(EntryPointScheme.class);
+        route.variants().forEach((scheme, variant) -> priorities.put(scheme, variant.priority()));
+        String host = route.host().text();
+        boolean all = route.whole() || Rule.asWritten(route.rule()).reach(host) == RuleCoverage.ALL;
+        return new Claim(
+                route.host(),
+                0,
+                node,
+                route.key(),
+                Asker.router(Source.TRAEFIK, route.router(), route.application()),
+                new Requests(route.rule(), all, route.whole(), priorities),
+                route.protection(),
+                route.copies(),
+                Sharing.SHARED,
+                route.since(),
+                route.gone());
+    }
+
+    private static Claim ofLabel(NodeName node, PublishedPortService container) {
+        return new Claim(
+                new HostNameOrWildcard(container.place().host()),
+                container.port(),
+                node,
+                container.key(),
+                Asker.label(container.section(), container.name(), container.project()),
+                Requests.ALL,
+                Guard.NONE,
+                container.copies(),
+                Sharing.SHARED,
+                container.since(),
+                container.gone());
+    }
+
+    private static Claim ofPassed(NodeName node, SniClaim name) {
+        Sharing unshared = name.standing() == SniClaim.Standing.OWN ? Sharing.LOCAL_ONLY : Sharing.CLOSED;
+        Guard guard = name.isGuarded() ? Guard.OF_CONNECTIONS : Guard.NONE;
+        return new Passed(node, name.name(), name.kind(), name.router(), name.priority())
+                .claim(guard, name.copies(), name.isShared() ? Sharing.SHARED : unshared, name.since(), null);
+    }
+
+    private static Claim ofStopped(NodeName node, RecentlyStoppedSni name) {
+        return new Passed(node, name.name(), name.kind(), "", name.priority())
+                .claim(Guard.OF_CONNECTIONS, ReplicaMode.UNSAID, Sharing.CLOSED, name.since(), name.gone());
+    }
+
+    /** Returns the claim of a passed name whose router has gone. It has left its node's offers, and only the ledger has it. */
+    public Claim ofMissing(NodeName node, MissingServiceNotice missing) {
+        StoredRouteClaimKey name = missing.name();
+        String id = name.id();
+        Instant since = all.stream()
+                .filter(one ->
+                        !one.runs() && one.node().equals(node) && one.id().equals(id))
+                .map(Claim::since)
+                .findFirst()
+                .orElse(missing.since());
+        return new Passed(node, new SniName(name.host(), name.port()), SniClaim.Kind.TCP, name.asker(), 0)
+                .claim(Guard.NONE, ReplicaMode.UNSAID, Sharing.SHARED, since, missing.since());
+    }
+
+    private record Passed(NodeName node, SniName name, SniClaim.Kind kind, String router, int priority) {
+
+        Claim claim(Guard guard, ReplicaMode copies, Sharing sharing, Instant since, @Nullable Instant gone) {
+            Source source = kind == SniClaim.Kind.TCP ? Source.TCP_ROUTER : Source.CLIENT_CERTIFICATE;
+            return new Claim(
+                    new HostNameOrWildcard(name.host()),
+                    name.port(),
+                    node,
+                    name.toString(),
+                    Asker.router(source, router, "router " + router),
+                    new Requests("", true, true, Map.of(EntryPointScheme.HTTPS, priority)),
+                    guard,
+                    copies,
+                    sharing,
+                    since,
+                    Optional.ofNullable(gone));
+        }
+    }
+}

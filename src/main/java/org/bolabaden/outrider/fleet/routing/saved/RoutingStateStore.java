@@ -1,0 +1,122 @@
+package org.bolabaden.outrider.fleet.routing.saved;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.HostNameOwnersFile;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoutesFile;
+import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
+import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
+import org.bolabaden.outrider.fleet.gone.GoneServicesFile;
+import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
+import org.bolabaden.outrider.support.files.MonitoredStateWriter;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/** Reads and writes the state files of a {@link SavedRouting}. One thread at a time may use it. */
+public final class RoutingStateStore {
+
+    private final Path stateDirectory;
+    private final MonitoredStateWriter routes;
+    private final MonitoredStateWriter containers;
+    private final MonitoredStateWriter owners;
+    private final MonitoredStateWriter gone;
+    private final MonitoredStateWriter labels;
+    private final MonitoredStateWriter holders;
+    private SavedRouting written;
+    private RouteHolderLedger writtenHolders;
+
+    /** Reads what an earlier process saved. A file that cannot be read is reported, and counts as empty. */
+    public RoutingStateStore(Path stateDirectory, EventSink events) {
+        this.stateDirectory = stateDirectory;
+        this.routes = new MonitoredStateWriter(events, "after a restart, the services of unreachable nodes would not be known");
+        this.containers =
+                new MonitoredStateWriter(events, "after a restart, the services of other nodes' containers would not be known");
+        this.owners = new MonitoredStateWriter(
+                events, "after a restart, host names would be assigned to their dead nodes again" + " for a while");
+        this.gone = new MonitoredStateWriter(events, "after a restart, stopped and forgotten names would not be known");
+        this.holders = new MonitoredStateWriter(
+                events,
+                "after a restart, clients could reach a standby copy in place of the active one, until another node answers");
+        this.writtenHolders = RouteHoldersFile.read(stateDirectory, events);
+        this.labels =
+                new MonitoredStateWriter(events, "after a restart, Outrider's labels would not be known until Docker answers");
+        Map<NodeName, NodeRouteAdvertisement> lastRoutes = readRoutes(stateDirectory, events);
+        HostNameOwnersFile lastOwners = HostNameOwnersFile.read(stateDirectory);
+        this.written = new SavedRouting(
+                lastRoutes,
+                readContainers(stateDirectory, events),
+                lastOwners,
+                readGone(stateDirectory, events),
+                SavedContainerLabelsFile.read(stateDirectory, lastOwners.self().map(lastRoutes::get)),
+                writtenHolders);
+    }
+
+    private static GoneServiceLedger readGone(Path stateDirectory, EventSink events) {
+        try {
+            return GoneServicesFile.read(stateDirectory);
+        } catch (IOException unreadable) {
+            events.emit(Event.warn("state_unreadable")
+                    .reason(unreadable.getMessage()
+                            + "; containers of this node that stopped over ten minutes ago are forgotten"));
+            return GoneServiceLedger.EMPTY;
+        }
+    }
+
+    private static Map<NodeName, NodeRouteAdvertisement> readRoutes(Path stateDirectory, EventSink events) {
+        try {
+            return AdvertisedRoutesFile.in(stateDirectory).read();
+        } catch (IOException unreadable) {
+            events.emit(Event.warn("state_unreadable")
+                    .reason(unreadable.getMessage() + "; services from labels are unknown until the nodes answer"));
+            return Map.of();
+        }
+    }
+
+    private static SavedContainersFile readContainers(Path stateDirectory, EventSink events) {
+        try {
+            return SavedContainersFile.read(stateDirectory);
+        } catch (IOException unreadable) {
+            events.emit(Event.warn("state_unreadable")
+                    .reason(unreadable.getMessage() + "; services from containers are unknown until the"
+                            + " nodes answer"));
+            return SavedContainersFile.NONE;
+        }
+    }
+
+    public SavedRouting last() {
+        return written;
+    }
+
+    /** Writes the holders alone, if they have changed. */
+    public void save(RouteHolderLedger next) {
+        if (!next.equals(writtenHolders) || holders.isBehind()) {
+            holders.write(() -> RouteHoldersFile.write(stateDirectory, next));
+        }
+        writtenHolders = next;
+    }
+
+    /** Writes each file that has changed, or whose last write failed. */
+    public void save(SavedRouting next) {
+        save(next.holders());
+        if (!next.labels().equals(written.labels()) || labels.isBehind()) {
+            labels.write(() -> SavedContainerLabelsFile.write(stateDirectory, next.labels()));
+        }
+        if (!Objects.equals(next.routes(), written.routes()) || routes.isBehind()) {
+            routes.write(() -> AdvertisedRoutesFile.in(stateDirectory).write(next.routes()));
+        }
+        if (!Objects.equals(next.containers(), written.containers()) || containers.isBehind()) {
+            containers.write(() -> next.containers().write(stateDirectory));
+        }
+        if (!Objects.equals(next.owners(), written.owners()) || owners.isBehind()) {
+            owners.write(() -> next.owners().write(stateDirectory));
+        }
+        if (!Objects.equals(next.gone(), written.gone()) || gone.isBehind()) {
+            gone.write(() -> GoneServicesFile.write(stateDirectory, next.gone()));
+        }
+        written = next;
+    }
+}

@@ -1,0 +1,81 @@
+package org.bolabaden.outrider.fleet.routing.saved;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
+import org.bolabaden.outrider.fleet.gone.GoneServicesFile;
+import org.bolabaden.outrider.fleet.gone.MissingServiceNotice;
+import org.bolabaden.outrider.fleet.gone.StoredRouteClaimKey;
+import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.files.MonitoredStateWriter;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/**
+ * Keeps the names of a restored node wanted. Docker on its new host has none of the containers, which would otherwise look as if an operator
+ * had removed them. The restore says so by a file in the state directory, and puts the backup's routing files aside, since they are too old
+ * to route by. A restore from another node adds that node's files, which are newer, and count if they know the restored node.
+ */
+public final class ServicesExpectedAfterRestore {
+
+    private static final String NAME = "restored.json";
+    private static final String OF_THE_BACKUP = "restored-from";
+    private static final String OF_A_PEER = "restored-by";
+    private static final StateFile<Mark> FILE = StateFile.of(Mark.class, "the mark of a restore");
+
+    private ServicesExpectedAfterRestore() {}
+
+    @RegisterForReflection
+    private record Mark(boolean pending) implements JsonRecord {}
+
+    /** Enters the saved names among the gone ones, at the first start after a restore. Call it before the routing reads its state. */
+    public static void keepWanted(NodeName self, Path stateDirectory, EventSink events, Instant now) {
+        Path mark = stateDirectory.resolve(NAME);
+        if (FILE.readIfIntact(mark, Mark::pending).orElse(false)) {
+            SavedRouting backup = new RoutingStateStore(stateDirectory.resolve(OF_THE_BACKUP), _ -> {}).last();
+            SavedRouting peer = new RoutingStateStore(stateDirectory.resolve(OF_A_PEER), _ -> {}).last();
+            SavedRouting newest = knows(peer, self) ? peer : backup;
+            List<MissingServiceNotice> names = List.copyOf(namesOf(self, newest, now).values());
+            new MonitoredStateWriter(events, "sites that are still missing after the restore will not be reported as"
+                    + " down").write(() -> {
+                GoneServicesFile.write(
+                        stateDirectory,
+                        new GoneServiceLedger(Map.of(self, names), newest.gone().forgotten()));
+                FILE.write(mark, new Mark(false));
+            });
+        }
+    }
+
+    private static boolean knows(SavedRouting saved, NodeName node) {
+        return saved.routes().containsKey(node) || saved.containers().services().containsKey(node);
+    }
+
+    private static Map<String, MissingServiceNotice> namesOf(NodeName self, SavedRouting saved, Instant now) {
+        Optional<NodeRouteAdvertisement> own = Optional.ofNullable(saved.routes().get(self));
+        Set<String> stopped = saved.gone().waiting(self);
+        Map<String, MissingServiceNotice> names = new TreeMap<>();
+        saved.gone()
+                .of(self)
+                .forEach(one -> names.put(
+                        one.name().id(),
+                        stopped.contains(one.name().id()) ? MissingServiceNotice.notRestored(one.name(), now) : one));
+        FleetRouteClaims.of(self, own, saved.containers().services().getOrDefault(self, List.of())).all().stream()
+                .filter(Claim::isShared)
+                .map(StoredRouteClaimKey::of)
+                .filter(StoredRouteClaimKey::isOfDocker)
+                .forEach(name -> names.putIfAbsent(name.id(), MissingServiceNotice.notRestored(name, now)));
+        // The peers end the note of a forgotten name as soon as the new host's proxy answers.
+        names.values().removeIf(one -> saved.gone().hasForgotten(self, one.name()));
+        return names;
+    }
+}

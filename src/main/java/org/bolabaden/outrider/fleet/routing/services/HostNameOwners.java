@@ -1,0 +1,96 @@
+package org.bolabaden.outrider.fleet.routing.services;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
+import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
+import org.bolabaden.outrider.fleet.holder.ApplicationId;
+import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
+import org.bolabaden.outrider.fleet.holder.ApplicationCopyId;
+import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
+import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
+import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
+import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
+import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
+import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
+import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
+
+/**
+ * The owners of all host names that containers ask for, by Traefik's labels or by {@code outrider.http}. Pure, and equal on all nodes
+ * that have the same offers.
+ *
+ * @param routes the route behind each claim by Traefik's labels
+ * @param waiting the open passed names that wait for a stopped owner with a guard, each with that owner's node
+ */
+public record HostNameOwners(
+        Map<Claim, AdvertisedRoute> routes, HostNameOwnership ownership, Map<UnavailablePassthroughReplicas.Copy, NodeName> waiting) {
+
+    /**
+     * Lets the claims of both kinds compete. A router takes no part if it was removed over ten minutes ago and the ledger does not
+     * know its container as stopped, or if some node's TLS options keep its host from being shared.
+     *
+     * @param files the registry of services.yaml
+     */
+    public static HostNameOwners of(
+            Registry files,
+            Map<NodeName, NodeRouteAdvertisement> offers,
+            FleetRouteClaims claims,
+            DeadAndRenamedNodes nodes,
+            GoneServiceLedger gone,
+            ElectionOutcome holdings,
+            Instant now) {
+        BiPredicate<NodeName, String> awaited = gone.waitingHosts();
+        Predicate<Claim> counts = claim -> claim.gone()
+                .filter(since -> StoppedContainerClaimRetention.isOver(since, now)
+                        && !awaited.test(claim.node(), claim.host().text()))
+                .isEmpty();
+        Set<String> closed =
+                offers.values().stream().flatMap(one -> one.closed().stream()).collect(Collectors.toSet());
+        HostNameOwnershipRules owners = new HostNameOwnershipRules(files, nodes);
+        AuthBypassGuard guarded = AuthBypassGuard.of(claims.all().stream().filter(counts), owners);
+        List<Claim> competing = new ArrayList<>();
+        List<RejectedHostNameClaim> refused = new ArrayList<>();
+        Stream.concat(
+                        claims.routes().keySet().stream()
+                                .filter(claim -> !closed.contains(claim.host().text()) && counts.test(claim)),
+                        claims.all().stream()
+                                .filter(claim -> claim.source() == Claim.Source.OUTRIDER && claim.hasHost()))
+                .forEach(claim -> secondCopy(claim, holdings, nodes)
+                        .or(() -> guarded.refusal(claim))
+                        .ifPresentOrElse(refused::add, () -> competing.add(claim)));
+        HostNameOwnership decided = owners.of(competing);
+        refused.removeIf(refusal -> !refusal.claim().runs());
+        refused.addAll(decided.refused());
+        return new HostNameOwners(claims.routes(), new HostNameOwnership(decided.served(), refused), guarded.waiting(claims.all()));
+    }
+
+    private static Optional<RejectedHostNameClaim> secondCopy(
+            Claim claim, ElectionOutcome holdings, DeadAndRenamedNodes nodes) {
+        PortOrHostName place = claim.place();
+        String name = place.isByOwnLabel() ? place.host() : claim.asker().name();
+        return holdings.refusal(place, new ApplicationCopyId(nodes.present(claim.node()), ApplicationId.of(name)))
+                .map(why -> RejectedHostNameClaim.of(claim, RejectedHostNameClaim.Kind.SECOND_COPY, why.reason()));
+    }
+
+    /** Returns the ranks that a node's routes inherit from a guarded owner. */
+    public Map<HostClaimPrecedence.Of, Instant> inheritedRanks(NodeName node) {
+        return ownership.inheritedAges(node).entrySet().stream()
+                .filter(heir -> routes.containsKey(heir.getKey()))
+                .collect(Collectors.toMap(
+                        heir -> new HostClaimPrecedence.Of(heir.getKey()), Map.Entry::getValue, (_, last) -> last));
+    }
+}

@@ -1,0 +1,131 @@
+package org.bolabaden.outrider.fleet.routing.services;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
+import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
+import org.bolabaden.outrider.fleet.gone.GoneServicesEvaluation;
+import org.bolabaden.outrider.fleet.gone.RouteClaimOutcome;
+import org.bolabaden.outrider.fleet.holder.ApplicationId;
+import org.bolabaden.outrider.fleet.holder.ApplicationCopyId;
+import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
+import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
+import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.Drains;
+
+/** Adds to each shared claim what the decision has made of it. Pure. */
+public final class RouteClaimOutcomes {
+
+    private final DiscoveredState state;
+    private final HostNameOwners owners;
+    private final ServicesFromOutriderLabels labelled;
+    private final ElectionOutcome holdings;
+    private final Set<String> refused;
+    private final Map<String, ServiceName> routes = new HashMap<>();
+    private final Map<Integer, Service> ports = new HashMap<>();
+    private final Map<SniName, ServiceName> passed = new HashMap<>();
+
+    public RouteClaimOutcomes(
+            DiscoveredState state,
+            HostNameOwners owners,
+            ServicesFromOutriderLabels labelled,
+            List<PassthroughService> names,
+            ElectionOutcome holdings) {
+        this.holdings = holdings;
+        this.state = state;
+        this.owners = owners;
+        this.labelled = labelled;
+        Set<String> served = requests(owners.ownership().served().stream().flatMap(List::stream));
+        this.refused = requests(owners.ownership().refused().stream().map(RejectedHostNameClaim::claim));
+        refused.removeAll(served);
+        state.shared()
+                .routes()
+                .forEach(route ->
+                        routes.put(route.route().host() + " " + route.route().rule(), route.name()));
+        state.shared()
+                .routes()
+                .forEach(route ->
+                        route.owners().forEach((node, own) -> routes.put(node + " " + own.key(), route.name())));
+        labelled.files()
+                .registry()
+                .services()
+                .values()
+                .forEach(service -> service.port().ifPresent(port -> ports.put(port, service)));
+        names.forEach(name -> passed.put(name.copies().name(), name.service().name()));
+    }
+
+    private static Set<String> requests(Stream<Claim> claims) {
+        return claims.map(RouteClaimOutcomes::request).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private static String request(Claim claim) {
+        return claim.node() + " " + claim.host() + " " + claim.requests().rule();
+    }
+
+    /**
+     * Returns the facts from which gone names are judged.
+     *
+     * @param files the registry of services.yaml
+     */
+    public GoneServicesEvaluation.Input input(
+            FleetRouteClaims claims, Registry files, Drains drains, Set<NodeName> unanswered) {
+        HostNameOwnershipRules rules = new HostNameOwnershipRules(files, state.known().nodes());
+        Set<ServiceName> taken =
+                new HashSet<>(state.running().registry().services().keySet());
+        taken.addAll(passed.values());
+        return new GoneServicesEvaluation.Input(
+                state.choices().self(),
+                claims.all().stream()
+                        .filter(Claim::isShared)
+                        .map(claim -> new RouteClaimOutcome(claim, isRefused(claim), service(claim)))
+                        .toList(),
+                state.known().nodes().dead(),
+                unanswered,
+                (node, host) -> rules.whyNot(host, node).isPresent(),
+                taken,
+                drains.all().stream().map(Drain::target).collect(Collectors.toSet()));
+    }
+
+    private boolean isRefused(Claim claim) {
+        if (claim.isPassed()) {
+            return owners.waiting().containsKey(new UnavailablePassthroughReplicas.Copy(claim.node(), SniName.ofClaim(claim)))
+                    || holdings.refusal(claim.place(), new ApplicationCopyId(claim.node(), ApplicationId.of(claim)))
+                            .isPresent();
+        }
+        return claim.hasHost()
+                ? refused.contains(request(claim))
+                : labelled.withoutPort().containsKey(claim.node() + " " + claim.id());
+    }
+
+    private Optional<ServiceName> service(Claim claim) {
+        String host = claim.host().text();
+        return switch (claim.source()) {
+            case TRAEFIK ->
+                Optional.ofNullable(routes.get(claim.node() + " " + claim.id()))
+                        .or(() -> Optional.ofNullable(
+                                routes.get(host + " " + claim.requests().rule())));
+            case OUTRIDER ->
+                claim.hasHost()
+                        ? labelled.files()
+                                .registry()
+                                .service(new ServiceName(host))
+                                .map(Service::name)
+                        : Optional.ofNullable(ports.get(claim.port())).map(Service::name);
+            case TCP_ROUTER, CLIENT_CERTIFICATE -> Optional.ofNullable(passed.get(SniName.ofClaim(claim)));
+        };
+    }
+}

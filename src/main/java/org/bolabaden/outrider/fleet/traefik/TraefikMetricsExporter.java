@@ -1,0 +1,304 @@
+package org.bolabaden.outrider.fleet.traefik;
+
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.traefik.TraefikCounters.OfService;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.MetricsWriter;
+import org.bolabaden.outrider.support.observe.MetricsWriter.MetricType;
+import org.bolabaden.outrider.support.observe.ObservableValue;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.ProxyCounterTotals;
+import org.bolabaden.outrider.support.observe.RequestCounts;
+import org.bolabaden.outrider.support.observe.ResponseCounts;
+import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
+import org.bolabaden.outrider.support.time.Deadline;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Exports Traefik's counters of the registry's services, for Prometheus: {@code outrider_traefik_up},
+ * {@code outrider_traefik_requests_total{service,code}} and the summary {@code outrider_traefik_response_seconds}.
+ * Nothing is exported while no URL is set.
+ *
+ * <p>A thread of its own reads them every two to ten seconds, and when it is asked to {@link #refresh}. The counters are
+ * Traefik's own and begin at 0 when Traefik starts.
+ */
+public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage {
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
+    // Outlier detection needs Traefik's counters this often. A large page is read more rarely, so that reading takes a
+    // hundredth of the time.
+    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(2);
+    private static final Duration WITHOUT_VISITORS = Duration.ofSeconds(4);
+    private static final int SHARE = 100;
+    private static final Duration OLDEST = INTERVAL.multipliedBy(3);
+    // Only this many failures in a row are reported, which take 20 s or more, because Traefik may start after Outrider.
+    static final int REPORTED_AT = 11;
+    // However many clients scrape, Traefik is asked no more often than this, and a slow one no more than by itself.
+    private static final Duration BETWEEN_REFRESHES = Duration.ofMillis(500);
+    private static final int SHARE_OF_REFRESHES = 20;
+    private static final Duration REFRESH_TIMEOUT = Duration.ofMillis(500);
+
+    private static final Duration STOP_TIMEOUT = Duration.ofMillis(500);
+    private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
+
+    private final Supplier<Optional<URI>> url;
+    private final Supplier<Set<ServiceName>> services;
+    private final EventSink events;
+    private final PeriodicWorker worker;
+
+    private final long startMillis = System.currentTimeMillis();
+
+    // The next two fields are guarded by this object's lock.
+    private final ProxyCounterTotals<TraefikMetricKey> growth = new ProxyCounterTotals<>();
+    private boolean readSinceTaken;
+
+    private int failures;
+    private TraefikHttp.Answer lastPage = TraefikHttp.Answer.NONE;
+    private @Nullable TraefikCounters parsed;
+    private volatile CountDownLatch nextReading = new CountDownLatch(1);
+    private volatile long changedAt = System.nanoTime();
+    private volatile Deadline refreshFrom = Deadline.now();
+    // The duration of the quickest recent reading, which leaves out the moments in which the machine was busy.
+    private long quickest = SHORTEST_PAUSE.toNanos() / SHARE;
+    private volatile @Nullable Reading last;
+    private final ObservableValue<Optional<Map<String, ResponseCounts>>> responses =
+            new ObservableValue<>(Optional.empty());
+    private final ObservableValue<RouterStatusCounts> results = new ObservableValue<>(RouterStatusCounts.NONE);
+
+    /**
+     * One reading of Traefik's counters.
+     *
+     * @param stale when they become too old to be used
+     */
+    private record Reading(TraefikCounters counters, Deadline stale) {}
+
+    /**
+     * Reads nothing before {@link #start()}.
+     *
+     * @param url the present address of Traefik's metrics; empty if none is set
+     * @param services the registry's present services
+     */
+    public TraefikMetricsExporter(Supplier<Optional<URI>> url, Supplier<Set<ServiceName>> services, EventSink events) {
+        this.url = url;
+        this.services = services;
+        this.events = events;
+        this.worker = new PeriodicWorker(
+                "traefik-metrics",
+                LONGEST_TURN,
+                INTERVAL,
+                STOP_TIMEOUT,
+                this::turn,
+                bug -> events.emit(Event.warn("internal_fault").reason("Traefik's metrics: " + bug)));
+    }
+
+    @Override
+    public void start() {
+        worker.start();
+    }
+
+    /** Reads once, and returns the pause before the next reading. */
+    Duration turn() {
+        long began = System.nanoTime();
+        Optional<Map<String, ResponseCounts>> before = responses();
+        try {
+            look();
+        } catch (RuntimeException | Error bug) {
+            failed(bug.toString());
+        }
+        long took = System.nanoTime() - began;
+        quickest = Math.min(took, quickest + quickest / 8);
+        refreshFrom =
+                Deadline.after(Duration.ofNanos(Math.max(BETWEEN_REFRESHES.toNanos(), took * SHARE_OF_REFRESHES)));
+        CountDownLatch waiting = nextReading;
+        nextReading = new CountDownLatch(1);
+        waiting.countDown();
+        if (last == null) {
+            // Retry soon at first, since visitors' failed requests are noticed only once the metrics have been read.
+            return failures < REPORTED_AT ? SHORTEST_PAUSE : WITHOUT_VISITORS;
+        }
+        Duration shortest = responses().equals(before) ? WITHOUT_VISITORS : SHORTEST_PAUSE;
+        return Duration.ofNanos(Math.clamp(quickest * SHARE, shortest.toNanos(), INTERVAL.toNanos()));
+    }
+
+    /** Asks the worker to read the metrics now, unless the last reading failed. Never blocks. */
+    public void readSoon() {
+        if (last != null) {
+            worker.wake();
+        }
+    }
+
+    /** Has the metrics read now, unless that was just done or has failed. Blocks for half a second at most. */
+    public void refresh() {
+        CountDownLatch reading = nextReading;
+        if (last != null && refreshFrom.hasPassed()) {
+            worker.wake();
+            try {
+                var _ = reading.await(REFRESH_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+            } catch (InterruptedException stop) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Reads Traefik's metrics once, if a URL is set. */
+    void look() {
+        Optional<URI> from = url.get();
+        if (from.isEmpty()) {
+            keep(null);
+            failures = 0;
+            return;
+        }
+        try {
+            TraefikHttp.Answer page = TraefikHttp.metrics(from.get(), TraefikCounters.RELEVANT, lastPage);
+            if (parsed == null || !page.equals(lastPage)) {
+                parsed = read(page.text());
+                lastPage = page;
+            }
+            keep(new Reading(parsed, Deadline.after(OLDEST)));
+            noteReading();
+            if (failures >= REPORTED_AT) {
+                events.emit(Event.info("traefik_metrics_recovered").reason(from.get() + " answers"));
+            }
+            failures = 0;
+        } catch (IOException gone) {
+            failed(from.get() + ": " + gone);
+        }
+    }
+
+    private void keep(@Nullable Reading reading) {
+        last = reading;
+        responses.set(Optional.ofNullable(reading).map(read -> read.counters().responses()));
+    }
+
+    /** Reads a page that differs from the last one. */
+    private TraefikCounters read(String page) {
+        TraefikRequestCounts requests = TraefikRequestCounts.read(page);
+        results.set(RouterStatusCounts.read(page));
+        changedAt = System.nanoTime();
+        synchronized (this) {
+            growth.see(requests.startMillis(), requests.startMillis() > startMillis, requests.counters());
+        }
+        return TraefikCounters.read(page);
+    }
+
+    private synchronized void noteReading() {
+        readSinceTaken = true;
+    }
+
+    private void failed(String why) {
+        keep(null);
+        if (++failures == REPORTED_AT) {
+            events.emit(Event.warn("traefik_metrics_failed").reason("Traefik's metrics cannot be read: " + why));
+        }
+    }
+
+    /** Shows {@code outrider_traefik_up}; the series of the services are {@linkplain #write written} at each scrape. */
+    public void register(DynamicSeriesMeters meters) {
+        meters.gauge(
+                "outrider.traefik.up",
+                "1 while Traefik's metrics can be read.",
+                () -> url.get().map(from -> recent().isPresent() ? 1 : 0));
+    }
+
+    @Override
+    public void write(MetricsWriter out) {
+        url.get().flatMap(from -> recent()).ifPresent(read -> write(out, read.counters()));
+    }
+
+    private Optional<Reading> recent() {
+        return Optional.ofNullable(last).filter(read -> !read.stale().hasPassed());
+    }
+
+    private void write(MetricsWriter out, TraefikCounters counters) {
+        Map<String, OfService> present = new LinkedHashMap<>();
+        for (ServiceName service : services.get()) {
+            OfService counted = counters.services().get(service.value());
+            if (counted != null) {
+                present.put(service.value(), counted);
+            }
+        }
+        out.family(
+                "outrider_traefik_requests_total",
+                MetricType.COUNTER,
+                "Requests that Traefik sent to the service, by class of the response's code.");
+        present.forEach((service, counted) -> counted.requests()
+                .forEach((code, count) -> out.sample()
+                        .label("service", service)
+                        .label("code", code)
+                        .is(count)));
+        out.family(
+                "outrider_traefik_response_seconds",
+                MetricType.SUMMARY,
+                "Time in which the service answered Traefik's requests.");
+        present.forEach((service, counted) -> {
+            out.sample("_sum").label("service", service).is(counted.seconds());
+            out.sample("_count").label("service", service).is(counted.responses());
+        });
+    }
+
+    /**
+     * Returns the response counts of each of Traefik's services, by its full name; empty while the metrics cannot be
+     * read.
+     */
+    public Optional<Map<String, ResponseCounts>> responses() {
+        return responses.get();
+    }
+
+    /** Returns the statuses of the last reading; the same object until a counter changes. */
+    public RouterStatusCounts results() {
+        return results.get();
+    }
+
+    /** Returns the {@link #results}, or empty while the metrics cannot be read. */
+    Optional<RouterStatusCounts> presentResults() {
+        RouterStatusCounts now = results.get();
+        return Optional.ofNullable(last).map(_ -> now);
+    }
+
+    /** Asks Traefik now, and returns true if every request of those HTTPS services is known to have ended. Blocks. */
+    public boolean haveAllEnded(Set<String> traefikServices) {
+        Optional<URI> from = url.get().filter(_ -> isUp());
+        try {
+            return from.isPresent()
+                    && UnfinishedRequests.areNone(
+                            TraefikHttp.metrics(from.get(), UnfinishedRequests.METRICS, TraefikHttp.Answer.NONE)
+                                    .text(),
+                            traefikServices);
+        } catch (IOException silent) {
+            return false;
+        }
+    }
+
+    /** Returns true while the metrics can be read. */
+    public boolean isUp() {
+        return recent().isPresent();
+    }
+
+    /** Returns the {@link System#nanoTime()} of the last reading in which a counter had changed. */
+    public long changedAt() {
+        return changedAt;
+    }
+
+    /** Returns how much Traefik's counters have grown since the last call; empty if they were not read since. */
+    public synchronized Optional<Map<TraefikMetricKey, RequestCounts>> takeGrowth() {
+        boolean read = readSinceTaken;
+        readSinceTaken = false;
+        return read ? Optional.of(growth.take()) : Optional.empty();
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+    }
+}

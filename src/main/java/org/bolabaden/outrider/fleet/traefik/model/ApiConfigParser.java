@@ -1,0 +1,90 @@
+package org.bolabaden.outrider.fleet.traefik.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+
+/** Makes a configuration of the lists that Traefik's API returns. */
+public final class ApiConfigParser {
+    private ApiConfigParser() {}
+
+    /** The API's lists of one protocol. */
+    public record Lists(List<JsonNode> routers, List<JsonNode> services, List<JsonNode> middlewares) {
+        /** The lists of a protocol without routers, services or middlewares. */
+        public static final Lists EMPTY = new Lists(List.of(), List.of(), List.of());
+    }
+
+    /**
+     * Builds a configuration from the API's lists.
+     *
+     * @param oldRules see {@link TraefikConfig#oldRules()}
+     */
+    public static TraefikConfig read(List<JsonNode> entryPoints, Lists http, Lists tcp, Optional<Boolean> oldRules) {
+        return new TraefikConfig(
+                named(entryPoints, EntryPoint::new),
+                routing(Protocol.HTTP, http),
+                routing(Protocol.TCP, tcp),
+                Map.of(),
+                List.of(),
+                oldRules);
+    }
+
+    private static TraefikConfig.Routing routing(Protocol protocol, Lists lists) {
+        Set<Origin> origins = new HashSet<>();
+        Set<Origin> split = new HashSet<>();
+        Set<String> names = new HashSet<>();
+        for (JsonNode router : lists.routers()) {
+            names.add(router.path("name").asText());
+            Origin.of(new TraefikConfigTree(router))
+                    .filter(origin -> !origins.add(origin))
+                    .ifPresent(split::add);
+        }
+        return new TraefikConfig.Routing(
+                named(
+                        lists.routers(),
+                        (name, router) -> Router.of(
+                                protocol,
+                                name,
+                                Origin.of(router)
+                                        .filter(origin -> names.contains(origin.name()) || split.contains(origin))
+                                        .map(Origin::name)
+                                        .orElse(name),
+                                router,
+                                // A router without a ruleSyntax is read as Traefik 3, since the API fills in the syntax
+                                // of every router in the old one.
+                                Rule.Syntax.V3)),
+                named(lists.services(), (name, service) -> new TraefikService(protocol, name, service)),
+                named(lists.middlewares(), (name, middleware) -> new Middleware(protocol, name, middleware)));
+    }
+
+    /**
+     * Identifies the original of a router in the API's list that may be a copy. Traefik copies a router with several
+     * entry points for each one that has defaults, and puts that entry point's name in front. The original stays for
+     * the other entry points, if there are any.
+     */
+    private record Origin(String name, String rule, String service) {
+        static Optional<Origin> of(TraefikConfigTree router) {
+            String name = router.at("name").text();
+            return router.at("entryPoints").texts().stream()
+                    .filter(entryPoint -> name.startsWith(entryPoint + "-"))
+                    // Traefik makes no copy for an entry point that it lacks.
+                    .filter(entryPoint ->
+                            !router.at("error").texts().contains("entryPoint \"" + entryPoint + "\" doesn't exist"))
+                    .findFirst()
+                    .map(entryPoint -> new Origin(
+                            name.substring(entryPoint.length() + 1),
+                            router.at("rule").text(),
+                            router.at("service").text()));
+        }
+    }
+
+    private static <E extends ConfigElement> Map<String, E> named(
+            List<JsonNode> list, BiFunction<String, TraefikConfigTree, E> element) {
+        return TraefikConfig.byName(
+                list.stream().map(one -> element.apply(one.path("name").asText(), new TraefikConfigTree(one))));
+    }
+}

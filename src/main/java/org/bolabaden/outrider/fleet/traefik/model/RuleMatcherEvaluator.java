@@ -1,0 +1,111 @@
+package org.bolabaden.outrider.fleet.traefik.model;
+
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.checks.RegexSizeEstimator;
+import org.bolabaden.outrider.fleet.traefik.model.Rule.Answer;
+import org.bolabaden.outrider.fleet.traefik.model.Rule.Matcher;
+
+/** Evaluates a single matcher of Traefik 3 for a host or a path. */
+final class RuleMatcherEvaluator {
+    private static final Set<String> OF_NAMES = Set.of("host", "hostsni");
+    private static final Set<String> OF_HOST_PATTERNS = Set.of("hostregexp", "hostsniregexp");
+    private static final Set<String> OF_PATHS = Set.of("path", "pathprefix", "pathregexp");
+
+    // Patterns are limited because the memory for compiling one grows with the square of its length.
+    private static final int LONGEST_PATTERN = 4_096;
+
+    private RuleMatcherEvaluator() {}
+
+    static boolean isOfHost(Matcher matcher) {
+        return OF_NAMES.contains(matcher.name()) || OF_HOST_PATTERNS.contains(matcher.name());
+    }
+
+    static boolean isOfPath(Matcher matcher) {
+        return OF_PATHS.contains(matcher.name());
+    }
+
+    static Optional<CachedRuleRegex> compile(String name, String argument) {
+        try {
+            return (OF_HOST_PATTERNS.contains(name) || name.equals("pathregexp")) && isSafeToCompile(argument)
+                    ? Optional.of(new CachedRuleRegex(Pattern.compile(argument)))
+                    : Optional.empty();
+        } catch (PatternSyntaxException invalid) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Returns false if the regular expression is too large or could hang RE2/J, which loops for ever when it folds the
+     * case of some non-ASCII letters. Such a pattern is not compiled, and counts as a possible match.
+     */
+    private static boolean isSafeToCompile(String pattern) {
+        boolean beyondAscii = pattern.contains("\\x{") || pattern.chars().anyMatch(c -> c > 0x7f);
+        return pattern.length() <= LONGEST_PATTERN
+                && RegexSizeEstimator.of(pattern) <= RegexSizeEstimator.MAX
+                && !(beyondAscii && pattern.contains("(?"));
+    }
+
+    static Optional<String> namedHost(Matcher matcher) {
+        return OF_NAMES.contains(matcher.name()) && !matcher.argument().startsWith("*")
+                ? Optional.of(canonical(matcher.argument()))
+                : Optional.empty();
+    }
+
+    static RuleCoverage reach(Matcher matcher, String host) {
+        if (isOfPath(matcher)) {
+            return matcher.name().equals("pathprefix") && matcher.argument().equals("/")
+                    ? RuleCoverage.ALL
+                    : RuleCoverage.PATHS;
+        }
+        return switch (answer(matcher, host, "/")) {
+            case YES -> RuleCoverage.ALL;
+            case PERHAPS -> RuleCoverage.SOME;
+            case NO -> RuleCoverage.NOTHING;
+        };
+    }
+
+    static Answer answer(Matcher matcher, String host, String path) {
+        String argument = matcher.argument();
+        return switch (matcher.name()) {
+            case "host" -> ofName(canonical(argument), host);
+            case "hostsni" -> argument.equals("*") ? Answer.YES : ofName(canonical(argument), host);
+            case "hostregexp", "hostsniregexp" -> find(matcher, host);
+            case "path" -> of(path.equals(argument));
+            case "pathprefix" -> of(path.startsWith(argument));
+            case "pathregexp" -> find(matcher, path);
+            default -> Answer.PERHAPS;
+        };
+    }
+
+    /**
+     * Since Traefik 3.7, {@code *.example.org} takes names with exactly one more label. Traefik 3.7.1 accepts other names that begin
+     * with a star and matches nothing by them; a later release may, so they perhaps take every name with that ending.
+     */
+    private static Answer ofName(String name, String host) {
+        if (name.startsWith("*.")) {
+            int dot = host.indexOf('.');
+            return of(dot >= 0 && host.substring(dot).equals(name.substring(1)));
+        }
+        if (name.startsWith("*")) {
+            return host.endsWith(name.substring(name.lastIndexOf('*') + 1)) ? Answer.PERHAPS : Answer.NO;
+        }
+        return of(name.equals(host));
+    }
+
+    private static Answer find(Matcher matcher, String text) {
+        return matcher.pattern().map(pattern -> of(pattern.isFoundIn(text))).orElse(Answer.PERHAPS);
+    }
+
+    private static Answer of(boolean matches) {
+        return matches ? Answer.YES : Answer.NO;
+    }
+
+    private static String canonical(String host) {
+        String lower = host.toLowerCase(Locale.ROOT);
+        return lower.endsWith(".") ? lower.substring(0, lower.length() - 1) : lower;
+    }
+}

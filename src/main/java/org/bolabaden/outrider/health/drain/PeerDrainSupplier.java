@@ -1,0 +1,19 @@
+package org.bolabaden.outrider.health.drain;
+
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+
+/**
+ * The drains and undrains that operators made on other nodes, as far as they are known. It is asked for each plan, so
+ * it must never block, and any thread may call it.
+ */
+public interface PeerDrainSupplier {
+    /** Returns the other nodes' drains, including expired ones, each with the node that made it ({@link Drain#by}). */
+    Drains made();
+
+    /** Returns the drains that other nodes have ended but did not make. */
+    Set<DrainId> revoked();
+
+    /** Returns true if all drains that the given node made are known. */
+    boolean isKnown(NodeName node);
+}

@@ -1,0 +1,41 @@
+package org.bolabaden.outrider.health.outliers;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/** Keeps an internal error in the work for one service from stopping the others. Confined to the thread of the {@link OutlierStage}. */
+final class PerServiceExceptionGuard {
+    private static final Duration BETWEEN_REPORTS = Duration.ofMinutes(1);
+
+    private final EventSink events;
+    private final Map<ServiceName, Instant> reportedAt = new HashMap<>();
+
+    PerServiceExceptionGuard(EventSink events) {
+        this.events = events;
+    }
+
+    /** Takes a step for each service. A service whose step throws loses its state, and with that its ejections and lowered weights. */
+    <T> void forEach(Map<ServiceName, T> states, Instant now, BiConsumer<ServiceName, T> step) {
+        reportedAt.values().removeIf(at -> now.isAfter(at.plus(BETWEEN_REPORTS)));
+        for (var all = states.entrySet().iterator(); all.hasNext(); ) {
+            Map.Entry<ServiceName, T> one = all.next();
+            ServiceName service = one.getKey();
+            try {
+                step.accept(service, one.getValue());
+            } catch (RuntimeException bug) {
+                all.remove();
+                if (reportedAt.putIfAbsent(service, now) == null) {
+                    events.emit(Event.error("outlier_fault")
+                            .service(service.value())
+                            .reason(bug.toString()));
+                }
+            }
+        }
+    }
+}

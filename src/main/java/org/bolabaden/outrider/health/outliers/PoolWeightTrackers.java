@@ -1,0 +1,171 @@
+package org.bolabaden.outrider.health.outliers;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
+import org.bolabaden.outrider.health.weights.PoolWeightAdjustments;
+import org.bolabaden.outrider.health.weights.WeightController;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.observe.ResponseCounts;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps a {@link PoolWeightTracker} for each service that has visitors or a busy backend. Confined to the thread of the {@link OutlierStage}. */
+public final class PoolWeightTrackers {
+
+    private static final WeightController.Rules FIXED = new WeightController.Rules(Optional.empty(), false);
+
+    private final OutlierStage.Inputs inputs;
+    private final PerServiceExceptionGuard faults;
+    private final CounterDeltas<BackendId> haproxy = new CounterDeltas<>();
+    private final Map<ServiceName, PoolWeightTracker> pools = new HashMap<>();
+    private final Map<ServiceName, CompletableFuture<LatencyComparison>> races = new HashMap<>();
+    private int raceNumber;
+
+    PoolWeightTrackers(OutlierStage.Inputs inputs, PerServiceExceptionGuard faults) {
+        this.faults = faults;
+        this.inputs = inputs;
+    }
+
+    void countInTraefik(TraefikRequestAttribution.Counted counted, Instant now) {
+        pool(counted.backends().iterator().next(), now).countInTraefik(counted.backends(), counted.outcomes(), now);
+    }
+
+    private PoolWeightTracker pool(BackendId backend, Instant now) {
+        return pools.computeIfAbsent(backend.service(), _ -> new PoolWeightTracker(now.minusSeconds(1)));
+    }
+
+    /**
+     * Takes HAProxy's latest counters, and has the controllers make a step.
+     *
+     * @param all false to leave out the pools with few visitors
+     */
+    void step(
+            BackendsInRotation rotation,
+            Map<BackendId, OutlierState> suspicions,
+            NodeSettings.HealthChecks settings,
+            boolean all,
+            Instant now) {
+        Optional<Map<BackendId, ResponseCounts>> counts = inputs.haproxy().get();
+        haproxy.next(counts, now)
+                .forEach((backend, outcomes) -> pool(backend, now).countInHaproxy(backend, outcomes));
+        Set<BackendId> busy = inputs.health().busy();
+        Stream.concat(busy.stream(), suspicions.keySet().stream()).forEach(backend -> pool(backend, now));
+        pools.keySet().removeIf(service -> !isPool(rotation.services().get(service)));
+        races.keySet().retainAll(pools.keySet());
+        WeightController.Rules rules = new WeightController.Rules(
+                settings.pool().latencyWeights().map(LoadBalancingSettings.LatencyWeights::floor), settings.passive());
+        faults.forEach(pools, now, (service, pool) -> {
+            if (all || pool.isLively(now)) {
+                EligibleBackends twins = EligibleBackends.of(
+                        Objects.requireNonNull(rotation.services().get(service)), inputs.health()::of);
+                endRace(service, pool, now);
+                PoolBalancingConfig balancing = inputs.balancing().apply(twins.service());
+                pool.step(
+                        new PoolWeightTracker.Facts(
+                                twins,
+                                suspicions,
+                                busy,
+                                counts.orElse(Map.of()),
+                                balancing.fixed() ? FIXED : rules,
+                                settings.pool().localFirst(),
+                                rotation.canShare(service),
+                                twinsFillUp(twins),
+                                balancing),
+                        now);
+                if (pool.wantsRace()) {
+                    races.computeIfAbsent(service, _ -> LatencyComparison.run(twins, inputs.prober(), raceNumber++));
+                }
+            }
+        });
+        pools.values().removeIf(pool -> all && pool.isIdle(now));
+    }
+
+    private boolean twinsFillUp(EligibleBackends twins) {
+        List<Backend> others =
+                twins.up().stream().filter(backend -> !backend.local()).toList();
+        return !others.isEmpty()
+                && others.stream()
+                        .allMatch(backend -> inputs.fullCopies()
+                                .isFull(backend.node(), twins.service().name()));
+    }
+
+    /** Returns the services whose copy on this node has no room for another node's visitors. */
+    Set<ServiceName> fillingUp() {
+        return pools.entrySet().stream()
+                .filter(pool -> pool.getValue().fillsUp())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    private void endRace(ServiceName service, PoolWeightTracker pool, Instant now) {
+        CompletableFuture<LatencyComparison> race = races.get(service);
+        if (race != null && race.isDone()) {
+            races.keySet().remove(service);
+            pool.take(race.join(), now);
+        }
+    }
+
+    private static boolean isPool(BackendsInRotation.@Nullable Members service) {
+        return service != null && !service.exclusive();
+    }
+
+    boolean anyIsLively(Instant now) {
+        return pools.values().stream().anyMatch(pool -> pool.isLively(now));
+    }
+
+    /** Returns what the next plan must do about these pools and about the report's backends. */
+    Outliers forPlan(OutlierReport report, Instant now) {
+        Map<ServiceName, PoolWeightAdjustments> shares = new HashMap<>();
+        Set<ServiceName> apart = new HashSet<>(report.countedApart());
+        Set<ServiceName> byLoad = new HashSet<>();
+        Set<ServiceName> sharedLately = new HashSet<>();
+        pools.forEach((service, pool) -> {
+            if (!pool.isCalm()) {
+                shares.put(service, pool.shares());
+            }
+            if (pool.isCountedApart(now)) {
+                apart.add(service);
+            }
+            if (pool.goesByLoad()) {
+                byLoad.add(service);
+            }
+            if (pool.hasSharedLately(now)) {
+                sharedLately.add(service);
+            }
+        });
+        return new Outliers(report.having(OutlierState.Ejection.class), shares, apart, byLoad, sharedLately);
+    }
+
+    /** Returns the evidence for each pool that is certainly overloaded. */
+    Map<ServiceName, String> overloaded() {
+        Map<ServiceName, String> overloaded = new TreeMap<>();
+        pools.forEach((service, pool) -> pool.provenOverload().ifPresent(why -> overloaded.put(service, why)));
+        return overloaded;
+    }
+
+    static Cause overload(ServiceName service, String evidence, Instant now) {
+        return Cause.ofService(
+                CauseKind.OVERLOADED,
+                service.value(),
+                service + " is overloaded",
+                "all its backends are slow, and stay in service: " + evidence,
+                "Add a backend or more workers, or look at what they all wait for, such as a database.",
+                now);
+    }
+}

@@ -1,0 +1,64 @@
+package org.bolabaden.outrider.health.probe.engine;
+
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.bolabaden.outrider.support.process.ProcessRunner;
+
+/**
+ * The probe engine's threads for work that blocks or takes long. They exist only while needed: a node whose backends
+ * are addresses without TLS has none.
+ *
+ * @param lookups resolve host names
+ * @param patient resolve the names that got no answer last time; they are few, since a name server that is down holds
+ *     each for many seconds
+ * @param tls compute handshakes, with one thread for each processor
+ * @param commands run the commands of {@code exec} checks, each on its own thread
+ */
+record ProbeThreadPools(
+        NameService names,
+        ExecutorService lookups,
+        ExecutorService patient,
+        ExecutorService tls,
+        ProcessRunner commands)
+        implements AutoCloseable {
+    // The number of lookup threads. If the name server is down at the start, each lookup holds a thread for ten
+    // seconds, and even names from the hosts file have to wait for a free one.
+    private static final int LOOKUPS = 16;
+    private static final int PATIENT = 4;
+
+    // The size of a worker pool's queue, above the number of host names or running checks. If it is ever full, the
+    // probe loop does the work itself, slowly.
+    private static final int QUEUED = 65_536;
+
+    static ProbeThreadPools start(NameService names) {
+        return new ProbeThreadPools(
+                names,
+                pool("probe-resolver", LOOKUPS),
+                pool("probe-patient", PATIENT),
+                pool("probe-tls", Runtime.getRuntime().availableProcessors()),
+                new ProcessRunner(ExternalCommand.MANNER));
+    }
+
+    @Override
+    public void close() {
+        lookups.shutdownNow();
+        patient.shutdownNow();
+        tls.shutdownNow();
+        commands.close();
+    }
+
+    private static ExecutorService pool(String name, int threads) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                threads,
+                threads,
+                10,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(QUEUED),
+                Thread.ofPlatform().daemon().name(name + "-", 0).factory(),
+                new ThreadPoolExecutor.CallerRunsPolicy());
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
+}

@@ -1,0 +1,53 @@
+package org.bolabaden.outrider.health.probe.engine;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.bolabaden.outrider.health.budget.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.health.probe.CheckThrottlePolicy;
+
+/** Keeps a {@link ThrottledCheckQueue} for each edge that has checks waiting or under way. Confined to the loop's thread. */
+final class ThrottledCheckQueues {
+    private final Map<TraefikProbeRateLimiter, ThrottledCheckQueue> queues = new HashMap<>();
+
+    /** Queues a due check at its edge. */
+    void add(ScheduledCheck target, CheckThrottlePolicy charge, long now) {
+        ThrottledCheckQueue queue = queues.computeIfAbsent(charge.budget(), budget -> new ThrottledCheckQueue(budget, now));
+        if (!queue.equals(target.edge)) {
+            remove(target);
+        }
+        target.edge = queue;
+        queue.add(target, charge.urgency());
+    }
+
+    /** Takes a check out of its edge's queue, and frees its place there. */
+    void remove(ScheduledCheck target) {
+        ThrottledCheckQueue queue = target.edge;
+        target.edge = null;
+        if (queue != null) {
+            queue.remove(target);
+        }
+    }
+
+    /** Starts the checks whose turn has come. */
+    void admit(long now, Consumer<ScheduledCheck> start) {
+        if (queues.isEmpty()) {
+            return;
+        }
+        for (ThrottledCheckQueue queue : queues.values()) {
+            for (ScheduledCheck next = queue.next(now); next != null; next = queue.next(now)) {
+                start.accept(next);
+            }
+        }
+        queues.values().removeIf(queue -> queue.isUnused(now));
+    }
+
+    /** Returns the nanoseconds until a check's turn comes; at most {@code longest}. */
+    long idle(long now, long longest) {
+        long idle = longest;
+        for (ThrottledCheckQueue queue : queues.values()) {
+            idle = queue.idle(now, idle);
+        }
+        return idle;
+    }
+}

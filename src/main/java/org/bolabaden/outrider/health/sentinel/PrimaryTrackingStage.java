@@ -1,0 +1,412 @@
+package org.bolabaden.outrider.health.sentinel;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.sentinel.decision.Failover;
+import org.bolabaden.outrider.health.sentinel.decision.Primary;
+import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
+import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
+import org.bolabaden.outrider.health.sentinel.risks.FailoverRiskReporter;
+import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
+import org.bolabaden.outrider.health.sentinel.sessions.PrimarySwitchover;
+import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.FaultCauseProvider;
+import org.bolabaden.outrider.support.files.BackgroundWriter;
+import org.bolabaden.outrider.support.files.MonitoredStateWriter;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.observe.AlignedTicks;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/**
+ * Keeps track of the primary of each service that has one. Signals are processed on the event loop, where they cost
+ * microseconds. The resulting decisions come into force on the stage's own thread, which never waits for the disk. That
+ * thread always takes the latest state of everything, so no queue can fill.
+ */
+public final class PrimaryTrackingStage implements Stage, FaultCauseProvider {
+    private static final Duration CALM = Duration.ofSeconds(1);
+    // Longer than the second between two rounds of answers, so that no tick meets one of them.
+    private static final Duration QUIET = Duration.ofMillis(1_300);
+    private static final Duration URGENT = Duration.ofMillis(100);
+    private static final Duration LONGEST_TURN = Duration.ofMinutes(1);
+    private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+    private final SentinelConnector connector;
+    private final Path file;
+    private final EventSink events;
+    private final InstantSource clock;
+    private final PrimaryTracker tracker;
+    private final PeriodicWorker worker;
+    private final SentinelMetrics metrics;
+    private final Map<ServiceName, Deadline> quietFrom = new ConcurrentHashMap<>();
+    private final Object moving = new Object();
+    // Only the stage's thread uses the warnings.
+    private final PrimaryWarnings warnings = new PrimaryWarnings();
+    private final DataLossWatch dataLoss = new DataLossWatch();
+    private final FailoverRiskReporter failovers = new FailoverRiskReporter();
+    private volatile List<SinglePrimaryService> watches = List.of();
+    private volatile PrimaryTracker.Snapshot inForce = new PrimaryTracker.Snapshot(Map.of());
+    private final AllowedAddressPolicy addresses;
+    private final Runnable whenChanged;
+
+    // This lock guards the publishing of decisions, which several threads do.
+    private final Object publishing = new Object();
+    private final BackgroundWriter disk = new BackgroundWriter("primaries-file");
+    private volatile PrimaryStateFile written;
+    private Instant writtenAt = Instant.EPOCH;
+    private final MonitoredStateWriter stateWriter;
+    private Attention attention = new Attention(List.of(), Set.of(), Map.of());
+
+    /** The services whose servers the connector asks, and which of them it asks more often. */
+    private record Attention(
+            Collection<SinglePrimaryService> watches, Set<ServiceName> urgent, Map<Endpoint, Boolean> offered) {}
+
+    /**
+     * Creates the stage and loads the saved decisions; {@link #start} begins the work.
+     *
+     * @param addresses which addresses of a host name may be connected to
+     * @param whenChanged is called when another primary comes into force
+     */
+    public PrimaryTrackingStage(
+            SentinelConnector connector,
+            Path stateDirectory,
+            AllowedAddressPolicy addresses,
+            Runnable whenChanged,
+            EventSink events,
+            InstantSource clock) {
+        this.addresses = addresses;
+        this.whenChanged = whenChanged;
+        this.connector = connector;
+        this.file = PrimaryStateFile.in(stateDirectory);
+        this.events = events;
+        this.clock = clock;
+        this.stateWriter = new MonitoredStateWriter(events, "a restart now would forget the current primaries");
+        this.written = read();
+        this.tracker = new PrimaryTracker(written);
+        this.metrics = new SentinelMetrics(connector::sentinels, () -> inForce);
+        // After an unexpected exception, the present primaries stay in force and the loop goes on.
+        this.worker = new PeriodicWorker(
+                "primaries",
+                LONGEST_TURN,
+                CALM,
+                PATIENCE,
+                this::turn,
+                bug -> events.emit(Event.error("primaries_fault").reason(String.valueOf(bug))));
+    }
+
+    private PrimaryStateFile read() {
+        try {
+            return PrimaryStateFile.read(file);
+        } catch (IOException unreadable) {
+            events.emit(
+                    Event.warn("state_unreadable").reason(unreadable.getMessage() + "; the saved primaries are lost"));
+            return PrimaryStateFile.NONE;
+        }
+    }
+
+    @Override
+    public void start() {
+        connector.start(addresses, events);
+        worker.start();
+    }
+
+    @Override
+    public void configure(Configuration running) {
+        follow(running.registry().services().values().stream()
+                .flatMap(service -> SinglePrimaryService.of(service).stream())
+                .toList());
+    }
+
+    /** Replaces the set of services whose primaries are tracked. */
+    void follow(List<SinglePrimaryService> services) {
+        watches = List.copyOf(services);
+        tracker.follow(watches, clock.instant());
+        publish();
+        worker.wake();
+    }
+
+    /**
+     * Records the backends that HAProxy had ready when it first answered. They serve until a primary is proven.
+     *
+     * @return true if this changes the primaries in force
+     */
+    public boolean adopt(Map<ServiceName, Set<BackendId>> ready) {
+        Map<ServiceName, Primary> before = primaries();
+        ready.forEach(tracker::adopt);
+        publish();
+        return !before.equals(primaries());
+    }
+
+    /**
+     * Forgets the saved primary of the service, its epoch and the stale servers, as if this node were new.
+     *
+     * @return false: nothing is saved, because the service has no primary or the registry names it
+     */
+    public boolean forget(ServiceName service) {
+        if (!tracker.snapshot().memory().services().containsKey(service)) {
+            return false;
+        }
+        events.emit(Event.info("primary_forgotten").service(service).reason("an operator told Outrider to"
+                + " forget the saved primary"));
+        tracker.forget(service, clock.instant());
+        publish();
+        return true;
+    }
+
+    /** Processes one signal of a Sentinel or Redis server. Never blocks; any thread may call it. */
+    public void heard(PrimarySignalMessage signal) {
+        quietFrom.put(signal.service(), Deadline.after(QUIET));
+        if (!(signal.signal() instanceof SentinelUpdate.Viewed || signal.signal() instanceof SentinelUpdate.Answered)) {
+            worker.endRest();
+        }
+        accept(signal);
+    }
+
+    private void accept(PrimarySignalMessage signal) {
+        tracker.accept(signal).ifPresent(step -> {
+            PrimaryEvents.seen(step).forEach(events::emit);
+            PrimaryEvents.abandoned(step).ifPresent(why -> metrics.count(signal.service(), SentinelMetrics.ABANDONED));
+            if (step.matters()) {
+                worker.endRest();
+                worker.wake();
+            }
+        });
+    }
+
+    /**
+     * Records a step that HAProxy took in a failover, such as cutting sessions. Never blocks; any thread may call it.
+     */
+    public void noted(ServiceName service, Failover.Kind kind, Instant at, String detail) {
+        heard(new PrimarySignalMessage(service, new SentinelUpdate.Noted(at, kind, detail)));
+    }
+
+    /** Returns the primary in force for each service that has one. */
+    public Map<ServiceName, Primary> primaries() {
+        return inForce.primaries();
+    }
+
+    /** The backends that may have the sessions of a service with one primary. */
+    public Set<BackendId> serving() {
+        return primaries().values().stream()
+                .flatMap(primary -> switch (primary) {
+                    case Primary.Offered offered -> Stream.of(offered.backend());
+                    case Primary.Unknown unknown -> unknown.serving().stream();
+                    case Primary.Withheld withheld -> Stream.empty();
+                })
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /**
+     * Returns the address of the service's offered primary.
+     *
+     * @param service the service; empty means the only service that has a primary
+     */
+    public Optional<Endpoint> offeredAt(Optional<ServiceName> service, Registry registry) {
+        Map<ServiceName, Primary> all = primaries();
+        return service.or(() -> all.size() == 1 ? all.keySet().stream().findFirst() : Optional.empty())
+                .map(all::get)
+                .flatMap(Primary::offered)
+                .flatMap(id -> registry.backends().stream()
+                        .filter(backend -> backend.id().equals(id))
+                        .findFirst())
+                .map(Backend::address);
+    }
+
+    private Optional<Endpoint> offeredAt(SinglePrimaryService watch, Predicate<BackendId> among) {
+        return Optional.ofNullable(primaries().get(watch.service()))
+                .flatMap(Primary::offered)
+                .filter(among)
+                .flatMap(id -> watch.listed().entrySet().stream()
+                        .filter(listed -> listed.getValue().equals(id))
+                        .map(Map.Entry::getKey)
+                        .findFirst());
+    }
+
+    /** Returns the services whose offered primary is one of the given backends. */
+    public List<ServiceName> offeredAmong(Predicate<BackendId> backends) {
+        return primaries().entrySet().stream()
+                .filter(entry ->
+                        entry.getValue() instanceof Primary.Offered offered && backends.test(offered.backend()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns true if the service's offered primary is not one of the given backends. */
+    public boolean isOfferedBeside(ServiceName service, Predicate<BackendId> backends) {
+        return primaries().get(service) instanceof Primary.Offered offered && !backends.test(offered.backend());
+    }
+
+    /**
+     * Makes the service's Sentinels elect another primary if the present one is among the leaving backends. Blocks
+     * until the new primary is proven; one move runs at a time.
+     *
+     * @param forced whether to move even while a replica lacks writes
+     * @param unsafe receives each warning that writes may be lost, as the event log does
+     * @return why the move failed; empty if it succeeded or was not needed
+     */
+    public Optional<String> move(
+            ServiceName service, Predicate<BackendId> leaving, boolean forced, Consumer<String> unsafe)
+            throws InterruptedException {
+        synchronized (moving) {
+            Optional<SinglePrimaryService> watch = watches.stream()
+                    .filter(one -> one.service().equals(service) && one.source() instanceof PrimaryDetectionMethod.Sentinels)
+                    .findFirst();
+            if (watch.isEmpty()) {
+                return Optional.of("SENTINEL FAILOVER of " + service + ": no sentinels are configured for " + service);
+            }
+            Optional<Endpoint> old = offeredAt(watch.get(), leaving);
+            if (old.isEmpty()) {
+                return Optional.empty();
+            }
+            return new PrimarySwitchover(
+                            connector,
+                            watch.get(),
+                            old.get(),
+                            () -> offeredAt(watch.get(), any -> true),
+                            events,
+                            unsafe)
+                    .run(forced);
+        }
+    }
+
+    /** Returns the full status of each service's primary. */
+    public Map<ServiceName, PrimaryStatus> statuses() {
+        return tracker.snapshot().statuses(connector);
+    }
+
+    /** The primaries that lost data in a restart within the last hour. */
+    public List<DataLoss> dataLosses() {
+        return dataLoss.losses();
+    }
+
+    /** Returns what would keep the next failover of a service from working. */
+    @Override
+    public List<Cause> causes(Instant now) {
+        return failovers.causes();
+    }
+
+    public SentinelMetrics metrics() {
+        return metrics;
+    }
+
+    /**
+     * Returns true if no Sentinel or Redis server has reported on the service lately. Only such a service is sent timer
+     * ticks to advance its timeouts. For others a tick could overtake a report on a busy machine, which would look like
+     * a clock that was set back and restart the timeouts.
+     */
+    private boolean isQuiet(ServiceName service) {
+        Deadline quiet = quietFrom.get(service);
+        return quiet == null || quiet.hasPassed();
+    }
+
+    private Duration turn() {
+        Instant now = clock.instant();
+        Set<ServiceName> services = tracker.snapshot().services();
+        quietFrom.keySet().retainAll(services);
+        services.stream()
+                .filter(this::isQuiet)
+                .forEach(service ->
+                        accept(new PrimarySignalMessage(service, new SentinelUpdate.Ticked(clock.instant()))));
+        publish();
+        warnings.look(inForce, connector.minReplicas(), now).forEach(events::emit);
+        dataLoss.look(inForce, connector.facts(), now).forEach(events::emit);
+        failovers.look(inForce.readiness(connector), now);
+        if (isAtRest()) {
+            worker.mayRest();
+        }
+        return inForce.urgent().isEmpty() ? AlignedTicks.pause(CALM) : URGENT;
+    }
+
+    /** Returns true if answers keep all timeouts running, and no warning waits for its time. */
+    private boolean isAtRest() {
+        return inForce.urgent().isEmpty()
+                && warnings.isEmpty()
+                && failovers.isEmpty()
+                && primaries().values().stream().allMatch(Primary.Offered.class::isInstance)
+                && Stream.concat(connector.servers().stream(), connector.sentinels().stream())
+                        .allMatch(ConnectionStatus::up);
+    }
+
+    /** Puts the latest decisions into force, and then has them saved in the background. */
+    private void publish() {
+        synchronized (publishing) {
+            PrimaryTracker.Snapshot next = tracker.snapshot();
+            PrimaryTracker.Snapshot before = inForce;
+            inForce = next;
+            next.since(before).forEach(this::report);
+            if (!before.primaries().equals(next.primaries())) {
+                whenChanged.run();
+            }
+            configure(new Attention(watches, next.urgent(), next.offered()));
+            PrimaryStateFile memory = next.memory();
+            if (!memory.equals(written)) {
+                disk.submit(() -> write(memory));
+            }
+        }
+    }
+
+    private void report(Event event) {
+        events.emit(event);
+        ServiceName service = new ServiceName(event.service().orElseThrow());
+        metrics.count(
+                service, event.name().equals("primary_offered") ? SentinelMetrics.OFFERED : SentinelMetrics.WITHHELD);
+    }
+
+    /** Saves the decisions if they have changed. Runs on the thread of {@link #disk}. */
+    private void write(PrimaryStateFile next) {
+        boolean decided = !next.decidesLike(written);
+        boolean historyDue = !next.equals(written) && clock.instant().isAfter(writtenAt.plus(CALM));
+        if (!decided && !historyDue) {
+            return;
+        }
+        writtenAt = clock.instant();
+        if (stateWriter.write(() -> next.write(file))) {
+            written = next;
+        }
+    }
+
+    private void configure(Attention next) {
+        if (!next.equals(attention)) {
+            attention = next;
+            connector.follow(next.watches(), next.urgent(), next.offered());
+        }
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+        connector.stop();
+        disk.close();
+    }
+
+    @Override
+    public List<PeriodicWorker> workers() {
+        return List.of(worker);
+    }
+}

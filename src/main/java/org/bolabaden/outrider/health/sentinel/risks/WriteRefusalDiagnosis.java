@@ -1,0 +1,32 @@
+package org.bolabaden.outrider.health.sentinel.risks;
+
+import java.util.Optional;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/** Finds out why a primary that passes its health checks refuses writes. Its service is then down. Pure. */
+final class WriteRefusalDiagnosis {
+    static final String SUBJECT = "writes";
+
+    private WriteRefusalDiagnosis() {}
+
+    static Optional<FailoverRisk> of(FailoverReadiness known, Endpoint primary) {
+        String title = known.followed().service() + " refuses writes";
+        if (known.facts().lacksReplicas()) {
+            return Optional.of(new FailoverRisk(
+                    SUBJECT,
+                    title,
+                    "the primary " + primary
+                            + " has fewer replicas than its min-replicas-to-write, and answers NOREPLICAS",
+                    "Start a replica. To write without one meanwhile, send 'CONFIG SET min-replicas-to-write 0' to "
+                            + primary + "."));
+        }
+        if (known.facts().limits().full()) {
+            return Optional.of(new FailoverRisk(
+                    SUBJECT,
+                    title,
+                    "the primary " + primary + " has reached its maxmemory, and answers OOM",
+                    "Delete keys, raise maxmemory, or set a maxmemory-policy that evicts keys."));
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,66 @@
+package org.bolabaden.outrider.health.sentinel.sessions;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.bolabaden.outrider.health.sentinel.answers.AttachedReplicas;
+import org.bolabaden.outrider.health.sentinel.answers.PrimaryServerInfo;
+import org.bolabaden.outrider.health.sentinel.answers.ReplyParser;
+import org.bolabaden.outrider.health.sentinel.answers.ServerInfo;
+import org.bolabaden.outrider.health.sentinel.answers.WriteRefusalConditions;
+import org.bolabaden.outrider.support.redis.RedisConnection;
+import org.bolabaden.outrider.support.redis.Reply;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/**
+ * Asks an offered primary for its {@link PrimaryServerInfo} on one connection: at once, and then at intervals. A restart
+ * ends the connection, so the first answers of the next one show it. To be used on its event loop alone.
+ */
+final class PrimaryInfoPoller {
+    private static final Duration ANSWER = Duration.ofMillis(500);
+    private static final Duration SETTINGS_EVERY = Duration.ofMinutes(1);
+    // INFO is asked this often, so that a recent count of keys is at hand to detect data loss after a restart.
+    private static final Duration INFO_EVERY = Duration.ofMillis(1_900);
+
+    private final RedisConnection link;
+    private final Consumer<UnaryOperator<PrimaryServerInfo>> listener;
+    private Deadline settingsDue = Deadline.now();
+    private Deadline infoDue = settingsDue;
+
+    PrimaryInfoPoller(RedisConnection link, Consumer<UnaryOperator<PrimaryServerInfo>> listener) {
+        this.link = link;
+        this.listener = listener;
+    }
+
+    /** Asks the questions that are due. */
+    void ask() {
+        if (settingsDue.hasPassed()) {
+            settingsDue = Deadline.after(SETTINGS_EVERY);
+            askForSettings();
+        }
+        if (infoDue.hasPassed()) {
+            infoDue = Deadline.after(INFO_EVERY);
+            link.ask(ANSWER, "INFO")
+                    .onSuccess(answer -> ServerInfo.parse(answer.text())
+                            .ifPresent(info -> listener.accept(facts -> facts.withInfo(info)
+                                    .withReplicas(AttachedReplicas.parse(answer.text()))
+                                    .withLimits(WriteRefusalConditions.parse(answer.text())))))
+                    // After a refusal INFO is asked less often, because Redis logs each refusal of its ACL.
+                    .onFailure(refused -> infoDue = settingsDue);
+        }
+    }
+
+    private void askForSettings() {
+        link.ask(ANSWER, "CONFIG", "GET", "min-replicas-*")
+                .onSuccess(answer ->
+                        listener.accept(facts -> facts.withMinReplicas(ReplyParser.minReplicas(answer.words()))));
+        link.ask(ANSWER, "CONFIG", "GET", "save")
+                .onSuccess(answer -> listener.accept(facts -> facts.withSnapshots(snapshots(answer))));
+    }
+
+    private static Optional<Boolean> snapshots(Reply answer) {
+        return Optional.ofNullable(ReplyParser.pairs(answer.words()).get("save"))
+                .map(rules -> !rules.isBlank());
+    }
+}

@@ -1,0 +1,258 @@
+package org.bolabaden.outrider.health.sentinel.sessions;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
+import org.bolabaden.outrider.health.sentinel.answers.ReplicaInfo;
+import org.bolabaden.outrider.health.sentinel.answers.ReplyParser;
+import org.bolabaden.outrider.support.observe.AlignedTicks;
+import org.bolabaden.outrider.support.redis.ConnectionError;
+import org.bolabaden.outrider.support.redis.ConnectionTarget;
+import org.bolabaden.outrider.support.redis.RedisConnection;
+import org.bolabaden.outrider.support.redis.RedisConnector;
+import org.bolabaden.outrider.support.redis.RedisProtocolException;
+import org.bolabaden.outrider.support.redis.RedisErrorReplyException;
+import org.bolabaden.outrider.support.redis.Reply;
+import org.bolabaden.outrider.support.time.Deadline;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks one Redis server for its ROLE: every second, every 200 ms if this node could be cut off with it, and every 25 ms when the
+ * primary may change soon. It asks one question at a time. A question without an answer in half a second ends the
+ * connection, because a stopped process keeps its connections open. Confined to its event loop.
+ *
+ * <p>While nothing happens, a replica gets {@code INFO replication} in place of every fifth {@code ROLE}. That answer also has the
+ * replica's priority.
+ */
+final class RolePollingSession {
+    private static final Duration CALM = Duration.ofSeconds(1);
+    // The interval of ROLE requests to the primary in use. It adds to the time that PartitionDetector needs to notice a
+    // network cut, during which the primary still takes writes.
+    private static final Duration OFFERED = Duration.ofMillis(200);
+    // The shortest pause by which those requests stay in step with the other timers.
+    private static final Duration IN_STEP = Duration.ofMillis(180);
+    private static final Duration URGENT = Duration.ofMillis(25);
+    private static final Duration INFO_EVERY = Duration.ofMillis(4_500);
+    // After a refusal INFO is asked less often, because Redis logs each refusal of its ACL.
+    private static final Duration INFO_AFTER_REFUSAL = Duration.ofMinutes(1);
+    private static final Duration ANSWER = Duration.ofMillis(500);
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
+    private static final Duration LONGEST_URGENT_WAIT = Duration.ofMillis(50);
+    // A server that breaks the protocol is not Redis and will hardly become one, so it is retried rarely.
+    private static final Duration LONGEST_WAIT_AFTER_PROTOCOL_ERROR = Duration.ofSeconds(30);
+
+    private final ConnectionTarget place;
+    private final RedisConnector dialer;
+    private final InstantSource clock;
+    private final RolePollingSessions listener;
+
+    private int failedAttempts;
+    private boolean urgent;
+    private boolean offered;
+    private boolean watchedClosely;
+    private @Nullable RedisConnection link;
+    private long timer = -1;
+    private int generation;
+    private Deadline steadyFrom = Deadline.now();
+    private boolean replica;
+    private int replicas;
+    private Deadline infoDue = Deadline.now();
+    private boolean closed;
+    private @Nullable PrimaryInfoPoller questions;
+
+    RolePollingSession(ConnectionTarget place, RedisConnector dialer, InstantSource clock, RolePollingSessions listener) {
+        this.place = place;
+        this.dialer = dialer;
+        this.clock = clock;
+        this.listener = listener;
+    }
+
+    ConnectionTarget place() {
+        return place;
+    }
+
+    /**
+     * Sets how often the server is asked from now on.
+     *
+     * @param soon whether the primary may change soon
+     * @param primary whether this server is the offered primary
+     * @param closely whether this node could be cut off with it
+     */
+    void setPace(boolean soon, boolean primary, boolean closely) {
+        boolean sooner = (soon && !urgent) || (closely && offered && !watchedClosely);
+        watchedClosely = closely;
+        urgent = soon;
+        if (primary && !offered) {
+            questions = null;
+        }
+        offered = primary;
+        // If a timer is waiting for the next ROLE request or connection attempt, make that attempt or request now.
+        if (sooner && timer >= 0) {
+            wake(Duration.ZERO);
+        }
+    }
+
+    void connect() {
+        if (closed) {
+            return;
+        }
+        int attempt = ++generation;
+        dialer.dial(place, attempt, ANSWER).onComplete(done -> {
+            if (closed || attempt != generation) {
+                if (done.succeeded()) {
+                    done.result().close();
+                }
+            } else if (done.succeeded()) {
+                link = done.result();
+                steadyFrom = Deadline.after(CALM);
+                done.result().listen(message -> {}, why -> lost(attempt, why));
+                ask();
+            } else {
+                lost(attempt, done.cause());
+            }
+        });
+    }
+
+    private void ask() {
+        RedisConnection open = link;
+        if (open == null) {
+            return;
+        }
+        int attempt = generation;
+        Instant asked = clock.instant();
+        if (replica && !urgent && infoDue.hasPassed()) {
+            askForInfo(open, attempt, asked);
+            return;
+        }
+        open.ask(ANSWER, "ROLE").onComplete(done -> {
+            if (attempt != generation) {
+                return;
+            }
+            if (done.succeeded()) {
+                answered(attempt, done.result(), asked);
+            } else {
+                lost(attempt, done.cause());
+            }
+        });
+    }
+
+    /** Asks a replica for its role and priority. After a refusal, or an answer that is no replica's, it asks for ROLE at once. */
+    private void askForInfo(RedisConnection open, int attempt, Instant asked) {
+        open.ask(ANSWER, "INFO", "replication").onComplete(done -> {
+            if (attempt != generation) {
+                return;
+            }
+            if (done.failed() && !(done.cause() instanceof RedisErrorReplyException)) {
+                lost(attempt, done.cause());
+                return;
+            }
+            infoDue = Deadline.after(done.succeeded() ? INFO_EVERY : INFO_AFTER_REFUSAL);
+            Optional<ReplicaInfo> info =
+                    done.succeeded() ? ReplicaInfo.parse(done.result().text()) : Optional.empty();
+            info.ifPresent(said -> listener.promotable(this, said.promotable()));
+            info.ifPresentOrElse(said -> heard(Optional.of(said.role()), asked), this::ask);
+        });
+    }
+
+    private void answered(int attempt, Reply answer, Instant asked) {
+        replicas = ReplyParser.replicas(answer);
+        Optional<RedisRole> role = ReplyParser.role(answer);
+        // A replica whose primary has no address still counts as a valid answer.
+        if (role.isEmpty() && answer.words().indexOf("slave") != 0) {
+            lost(attempt, new RedisProtocolException("its answer to ROLE is not understood"));
+            return;
+        }
+        heard(role, asked);
+    }
+
+    private void heard(Optional<RedisRole> role, Instant asked) {
+        replica = role.filter(RedisRole.Replica.class::isInstance).isPresent();
+        // Only a connection that lasted resets the backoff; else a server that answers and hangs up is redialled
+        // without a pause.
+        if (steadyFrom.hasPassed()) {
+            failedAttempts = 0;
+        }
+        role.ifPresent(said -> listener.answered(this, said, asked));
+        askForFacts();
+        wake(urgent ? URGENT : watchedClosely ? closePause(replicas, untilShared(OFFERED)) : untilShared(CALM));
+    }
+
+    private static Duration untilShared(Duration period) {
+        return Duration.ofMillis(AlignedTicks.millisToNext(period));
+    }
+
+    /**
+     * Returns the pause between two questions to a closely watched primary. Each answer takes a moment, so the questions drift until
+     * they meet the other timers, and then stay with them. With a single replica they go on drifting: it acknowledges a little less
+     * than once a second, and {@code ReplicaAcks} expects that within five questions.
+     */
+    static Duration closePause(int replicas, Duration untilShared) {
+        return replicas > 1 && untilShared.compareTo(IN_STEP) >= 0 ? untilShared : OFFERED;
+    }
+
+    private void askForFacts() {
+        RedisConnection open = link;
+        if (open == null || !offered) {
+            return;
+        }
+        if (questions == null) {
+            questions = new PrimaryInfoPoller(open, change -> {
+                if (offered) {
+                    listener.learned(this, change);
+                }
+            });
+        }
+        questions.ask();
+    }
+
+    private void lost(int attempt, Throwable why) {
+        if (attempt != generation || closed) {
+            return;
+        }
+        hangUp();
+        listener.down(this, ConnectionError.why(why));
+        Duration longest = why instanceof RedisProtocolException
+                ? LONGEST_WAIT_AFTER_PROTOCOL_ERROR
+                : urgent ? LONGEST_URGENT_WAIT : LONGEST_WAIT;
+        wake(ReconnectBackoff.after(
+                failedAttempts, longest, ThreadLocalRandom.current().nextDouble()));
+        failedAttempts++;
+    }
+
+    /** Schedules the next question, or the next connection attempt if the server is not connected. */
+    private void wake(Duration in) {
+        if (timer >= 0) {
+            dialer.vertx().cancelTimer(timer);
+        }
+        timer = dialer.vertx().setTimer(Math.max(1, in.toMillis()), fired -> {
+            timer = -1;
+            if (link == null) {
+                connect();
+            } else {
+                ask();
+            }
+        });
+    }
+
+    private void hangUp() {
+        generation++;
+        RedisConnection open = link;
+        link = null;
+        questions = null;
+        replica = false;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    void close() {
+        closed = true;
+        if (timer >= 0) {
+            dialer.vertx().cancelTimer(timer);
+        }
+        hangUp();
+    }
+}

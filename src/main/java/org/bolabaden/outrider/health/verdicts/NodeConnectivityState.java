@@ -1,0 +1,57 @@
+package org.bolabaden.outrider.health.verdicts;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * The presumed state of this node's link to the other hosts; every state is a type.
+ *
+ * <pre>
+ *              a silent failure            a backend is suspected, and 1 s without an answer
+ *  Working ─────────────────────► Asking ──────────────────────────────────────────────────► Isolated
+ *     ▲                              │                                                           │
+ *     └──────────────────────────────┴───────────────── a host answered ─────────────────────────┘
+ * </pre>
+ */
+sealed interface NodeConnectivityState {
+    /**
+     * How long no other host may answer before this node counts as cut off. It is twice the timeout for
+     * {@link ReachabilityTargets}, so every living host has answered by then.
+     */
+    Duration PATIENCE = Duration.ofSeconds(1);
+
+    /** Nothing suggests that this node's link is broken. */
+    record Working() implements NodeConnectivityState {}
+
+    /**
+     * A backend does not answer, and other hosts are being probed to learn whether this node's network works.
+     *
+     * @param since no host has answered since this time
+     */
+    record Asking(Instant since) implements NodeConnectivityState {}
+
+    /**
+     * No other host answers.
+     *
+     * @param since no host has answered since this time
+     */
+    record Isolated(Instant since) implements NodeConnectivityState {}
+
+    /** Returns the state after a check of another host got no answer. */
+    default NodeConnectivityState silent(Instant now, boolean suspected) {
+        return switch (this) {
+            case Working _ -> new Asking(now);
+            case Asking(Instant since) when suspected && !now.isBefore(since.plus(PATIENCE)) -> new Isolated(since);
+            case Asking _, Isolated _ -> this;
+        };
+    }
+
+    /** Returns the state after another host answered. An answer to a check from before the silence proves nothing. */
+    default NodeConnectivityState heard(ReachabilityEvidence evidence) {
+        return switch (this) {
+            case Asking(Instant since) when evidence.asked().isBefore(since) -> this;
+            case Isolated(Instant since) when evidence.asked().isBefore(since) -> this;
+            case Working _, Asking _, Isolated _ -> new Working();
+        };
+    }
+}

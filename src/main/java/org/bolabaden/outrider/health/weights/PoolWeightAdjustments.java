@@ -1,0 +1,21 @@
+package org.bolabaden.outrider.health.weights;
+
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+
+/**
+ * What the {@link WeightController} asks of one pool's plan.
+ *
+ * @param lowered the servers that keep only a part of their weight
+ * @param localShares why the local servers share their visitors with the others; empty while they keep up
+ * @param overloaded the evidence that no server has room; empty if one has
+ */
+public record PoolWeightAdjustments(
+        Map<BackendId, ReducedWeight> lowered, Optional<String> localShares, Optional<String> overloaded) {
+    public static final PoolWeightAdjustments NONE = new PoolWeightAdjustments(Map.of(), Optional.empty(), Optional.empty());
+
+    public PoolWeightAdjustments {
+        lowered = Map.copyOf(lowered);
+    }
+}

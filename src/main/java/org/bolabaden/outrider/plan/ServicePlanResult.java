@@ -1,0 +1,86 @@
+package org.bolabaden.outrider.plan;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+
+/**
+ * The plan of a service, and what the next plan needs of it. Pure.
+ *
+ * @param again when a weight could change without anything else changing
+ * @param drained the backends that take no new sessions because of a drain
+ * @param undrained the backends in slow start after a drain, and when that ended
+ */
+record ServicePlanResult(
+        ServicePlan plan, Optional<Instant> again, Set<BackendId> drained, Map<BackendId, Instant> undrained) {
+
+    ServicePlanResult {
+        // Nearly all of these are empty, and thousands are kept.
+
+        drained = Set.copyOf(drained);
+        undrained = Map.copyOf(undrained);
+    }
+
+    static ServicePlanResult of(Service service, PlanInput input, Map<BackendId, String> muted) {
+        PoolRuleContext pool = PoolRuleContext.of(service, input);
+        List<ServerPlan> servers = ServerRule.decide(pool);
+        Map<BackendId, Instant> back = new HashMap<>();
+        for (Backend backend : service.backends()) {
+            WeightReductionRules.undrained(pool, backend.id()).ifPresent(since -> back.put(backend.id(), since));
+        }
+        return new ServicePlanResult(
+                new ServicePlan(service, servers, pool.panic(), muted, service.isExclusive(), PoolOptions.of(pool)),
+                WeightReductionRules.nextStep(pool, servers),
+                pool.drains().drained(),
+                back);
+    }
+
+    /**
+     * Returns all that the service's plan rests on besides the rules, so that the plan is made again only if that has changed. Empty
+     * if it also rests on the time, a primary or another service.
+     */
+    static Optional<List<Object>> inputs(Service service, PlanInput input) {
+        if (service.primary().isPresent()
+                || service.readsOf().isPresent()
+                || !service.dependsOn().isEmpty()
+                || !service.maintenance().isEmpty()) {
+            return Optional.empty();
+        }
+        List<Object> inputs = new ArrayList<>(6 + 4 * service.backends().size());
+        inputs.add(service);
+        inputs.add(input.shares(service));
+        inputs.add(input.outliers().sharedLately().contains(service.name()));
+        inputs.add(input.outliers().byLoad().contains(service.name()));
+        inputs.add(input.outliers().countedApart().contains(service.name()));
+        inputs.add(input.before().panic().contains(service.name()));
+        for (Backend backend : service.backends()) {
+            Optional<BackendSnapshot> held = input.held(backend);
+            if (held.isEmpty() || changesWithTime(backend, held.get(), input)) {
+                return Optional.empty();
+            }
+            inputs.add(held.get().verdict());
+            inputs.add(held.get().answer());
+            inputs.add(input.ejection(backend));
+            inputs.add(input.drain(service, backend));
+        }
+        return Optional.of(inputs);
+    }
+
+    private static boolean changesWithTime(Backend backend, BackendSnapshot held, PlanInput input) {
+        Optional<Duration> slowStart = input.rules().slowStart();
+        return !ActiveMaintenance.ofNode(input.registry(), backend).isEmpty()
+                || input.before().drained().contains(backend.id())
+                || input.before().undrained().containsKey(backend.id())
+                || (slowStart.isPresent()
+                        && held.recovered().isPresent()
+                        && input.now().isBefore(held.recovered().get().plus(slowStart.get())));
+    }
+}

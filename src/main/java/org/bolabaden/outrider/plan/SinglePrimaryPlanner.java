@@ -1,0 +1,104 @@
+package org.bolabaden.outrider.plan;
+
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.health.sentinel.decision.Primary;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
+import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
+import org.bolabaden.outrider.plan.ServerPlan.Admin;
+import org.bolabaden.outrider.plan.ServerPlan.Role;
+
+/**
+ * Decides which backend may get sessions in a service that has at most one primary. Pure.
+ *
+ * <p>The rules of pools do not apply: there are no standby servers, shares, weights or panic. Neither a window nor an
+ * unforced drain takes the primary out, since no other backend could serve. A forced drain leaves the primary its
+ * sessions, and gives it no new ones. All other backends are in maintenance, whatever their checks say.
+ *
+ * <p>The primary itself is out only while it is down by a verdict that is not older than its offer. An older verdict
+ * describes what the backend was before, and it has answered {@code ROLE} since; otherwise a check with {@code role:
+ * primary} would keep a newly promoted replica out. A primary that is held or not checked yet serves for the same
+ * reason.
+ */
+record SinglePrimaryPlanner(Service service, PlanInput circumstances) {
+    /** Returns the backend's plan. At most one is ready, except at the start, while the primary is still unknown. */
+    static ServerPlan of(ServerPlanFactory decision) {
+        PoolRuleContext pool = decision.server().pool();
+        SinglePrimaryPlanner plan = new SinglePrimaryPlanner(pool.service(), pool.input());
+        return plan.drained(plan.server(
+                decision.server().backend(), pool.input().primary(pool.service().name())));
+    }
+
+    private ServerPlan drained(ServerPlan server) {
+        return circumstances
+                .drain(service, server.backend())
+                .map(drain -> server.admin() != Admin.READY
+                        ? server.because(drain.toString())
+                        : drain.forced()
+                                ? server.overruled(
+                                                ServerRule.DRAIN,
+                                                Admin.DRAIN,
+                                                server.reason(),
+                                                ServerApplyOptions.PLAIN)
+                                        .because("takes no new sessions: " + drain)
+                                : server.because(drain + ", but no other backend can serve"))
+                .orElse(server);
+    }
+
+    private ServerPlan server(Backend backend, Primary primary) {
+        return switch (primary) {
+            case Primary.Offered offered when offered.backend().equals(backend.id()) -> primary(backend, offered);
+            case Primary.Offered offered -> out(backend, "replica", "the primary is " + name(offered));
+            case Primary.Unknown unknown
+            when unknown.serving().contains(backend.id()) && down(backend).isEmpty() ->
+                ready(backend, "was serving, and stays until a primary is confirmed: " + unknown.reason());
+            case Primary.Unknown unknown -> out(backend, "not confirmed as the primary", unknown.reason());
+            case Primary.Withheld withheld -> out(backend, "no primary is confirmed", withheld.reason());
+        };
+    }
+
+    private ServerPlan primary(Backend backend, Primary.Offered offered) {
+        Optional<BackendVerdict> down =
+                down(backend).filter(verdict -> !verdict.since().isBefore(offered.since()));
+        return down.isPresent()
+                ? out(backend, "the primary" + epoch(offered), "no backend serves until a new primary is confirmed")
+                : ready(backend, "the primary" + epoch(offered) + ": " + offered.proof());
+    }
+
+    private ServerPlan ready(Backend backend, String reason) {
+        return plan(
+                backend, Admin.READY, reason, circumstances.alive(backend.id()) ? Order.APPLY : Order.SERVE_AS_IF_UP);
+    }
+
+    private ServerPlan plan(Backend backend, Admin admin, String reason, Order order) {
+        return ServerPlan.of(
+                backend,
+                admin,
+                Role.ACTIVE,
+                circumstances.address(backend),
+                ServerRule.PRIMARY,
+                reason,
+                ServerApplyOptions.of(order));
+    }
+
+    private ServerPlan out(Backend backend, String what, String why) {
+        String down = down(backend)
+                .map(verdict -> Status.DOWN.word() + ": " + verdict.reason() + "; ")
+                .orElse("");
+        return plan(backend, Admin.MAINT, down + what + "; " + why, Order.APPLY);
+    }
+
+    private Optional<BackendVerdict> down(Backend backend) {
+        return circumstances.verdict(backend).filter(verdict -> verdict.status() == Status.DOWN);
+    }
+
+    private static String name(Primary.Offered offered) {
+        return offered.backend().endpoint() + epoch(offered);
+    }
+
+    private static String epoch(Primary.Offered offered) {
+        return offered.epoch().map(epoch -> " (epoch " + epoch + ")").orElse("");
+    }
+}

@@ -1,0 +1,55 @@
+package org.bolabaden.outrider.report.api.json;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.fleet.peers.NodeReport;
+import org.bolabaden.outrider.report.verdict.RouteEvidence;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+
+/** Tells at which backends requests fail, by the verdict's causes and by what each copy's own node has seen. It judges nothing anew. Pure. */
+final class BackendRequestFailures {
+    private final Map<String, String> ofBackends = new HashMap<>();
+    private final Map<String, String> ofServices = new HashMap<>();
+
+    BackendRequestFailures(List<Cause> causes) {
+        for (Cause cause : causes) {
+            if (cause.kind() == CauseKind.OUTLIER) {
+                ofBackends.put(cause.subject(), cause.why());
+            } else if (cause.kind() == CauseKind.FAILING) {
+                ofServices.putIfAbsent(cause.subject(), cause.why());
+            } else if (cause.kind() == CauseKind.VISIT) {
+                cause.down().forEach(service -> ofServices.putIfAbsent(service, cause.why()));
+            }
+        }
+    }
+
+    /**
+     * Returns why requests fail at the backend.
+     *
+     * @param serving whether it gets this node's requests, so that the failure of its service is its own
+     * @param faults those that its node has found
+     */
+    Optional<String> why(BackendId backend, boolean serving, List<SiteRequestPathFault> faults) {
+        String service = backend.service().value();
+        return Optional.ofNullable(ofBackends.get(backend.toString()))
+                .or(() -> faults.stream()
+                        .filter(one -> one.fault().kind().equals(RouteEvidence.KIND)
+                                && one.service().equals(Optional.of(service)))
+                        .map(one -> one.fault().why())
+                        .findFirst())
+                .or(() -> Optional.ofNullable(serving ? ofServices.get(service) : null));
+    }
+
+    /** A node that has ejected its copy passes the visitors on, so the other nodes' checks of that copy pass. */
+    static Optional<String> ejection(BackendId backend, NodeReport owner) {
+        return owner.ejected().contains(backend.service().value())
+                ? Optional.of(owner.node() + " has ejected this copy, because requests fail there but"
+                        + " succeed at another copy")
+                : Optional.empty();
+    }
+}

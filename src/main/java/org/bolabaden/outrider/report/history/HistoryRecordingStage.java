@@ -1,0 +1,329 @@
+package org.bolabaden.outrider.report.history;
+
+import static org.bolabaden.outrider.report.history.SamplingInterval.INTERVAL;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
+import org.bolabaden.outrider.apply.haproxy.traffic.Observation;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.files.AtomicFile;
+import org.bolabaden.outrider.support.files.DurableDirectory;
+import org.bolabaden.outrider.support.files.MonitoredStateWriter;
+import org.bolabaden.outrider.support.json.JsonRecords;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventJson;
+import org.bolabaden.outrider.support.observe.EventLog;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.TrackedFault;
+import org.bolabaden.outrider.support.observe.Traffic;
+
+/**
+ * Samples the overview every few seconds, and keeps incidents, uptime, events and observations in {@code state_dir/history}. Readers
+ * never wait for a write.
+ */
+public final class HistoryRecordingStage implements Stage {
+
+    // A power cut loses at most this much of the uptime. Writing more often would wear an SD card for nothing.
+    private static final Duration BETWEEN_WRITES = Duration.ofMinutes(5);
+    static final long INCIDENT_BYTES = 2_000_000;
+    private static final int MAX_UNWRITTEN = 5_000;
+    private static final String OPEN = "open.json";
+
+    private final Path directory;
+    private final Supplier<Sample> samples;
+    private final Supplier<Map<String, Traffic>> totals;
+    private final InstantSource clock;
+    private final PeriodicWorker worker;
+    private final MonitoredStateWriter disk;
+    private final RotatingJsonLog journal;
+    private final EventHistory events;
+    private final UptimeTracker uptimes;
+    private final DryRunHistory observations;
+    private final LatencyWeightSeries series = new LatencyWeightSeries();
+    private final Map<String, Instant> down;
+    private final ReentrantLock writing = new ReentrantLock();
+    // The next three fields are guarded by this object's lock.
+    private final OpenIncidents open;
+    private final List<Incident> unwritten = new ArrayList<>();
+    private final LastMinuteTraffic traffic = new LastMinuteTraffic();
+    // The next fields are used only by the thread that writes.
+    private SavedOpenIncidents written;
+    private Instant uptimeWritten;
+    private boolean begun;
+    // The last sample, if it had no fault. Only the worker's thread uses this field and the next.
+    private Optional<Sample> lastHealthySample = Optional.empty();
+    private Optional<Instant> skippedUntil = Optional.empty();
+    private final AtomicInteger quietTurns = new AtomicInteger();
+
+    private volatile Map<String, Condition> services = Map.of();
+
+    /**
+     * One sample of the node's state.
+     *
+     * @param micros how long a service's responses, or else its checks, take; 0 if that is not known
+     * @param unproven the backends that no check has found alive, by {@code service/host:port}, each with the time
+     *     since which it is down, if it is
+     */
+    public record Sample(
+            Verdict overview,
+            ToIntFunction<String> micros,
+            Map<String, Optional<Instant>> unproven,
+            int backends,
+            Map<BackendId, LatencyWeightSeries.Reading> servers) {}
+
+    /**
+     * Reads the incidents that were open when the last process ended. The other files are read when they are needed.
+     *
+     * @param totals supplies the requests that each service has had
+     */
+    public HistoryRecordingStage(
+            Path stateDirectory,
+            String node,
+            Supplier<Sample> samples,
+            Supplier<Map<String, Traffic>> totals,
+            DryRunObserver observer,
+            EventLog log,
+            InstantSource clock) {
+        this.directory = stateDirectory.resolve("history");
+        this.samples = samples;
+        this.totals = totals;
+        this.clock = clock;
+        TrackedFault damage = new TrackedFault(log);
+        Consumer<String> damaged =
+                why -> damage.begins(() -> Event.warn("state_unreadable").reason(why));
+        disk = new MonitoredStateWriter(log, "a restart would lose recent incidents and uptime");
+        journal = new RotatingJsonLog(directory.resolve("incidents.jsonl"), INCIDENT_BYTES);
+        events = new EventHistory(directory.resolve("events.jsonl"), log, new EventJson(node));
+        observations = new DryRunHistory(directory, observer);
+        uptimes = new UptimeTracker(new UptimeFiles(directory, damaged));
+        written = SavedOpenIncidents.read(directory.resolve(OPEN), damaged);
+        uptimeWritten = clock.instant();
+        down = new ConcurrentHashMap<>(written.down());
+        open = new OpenIncidents(written.incidents(), written.seen(), clock.instant());
+        log.witness(event -> quietTurns.set(0));
+        worker = new PeriodicWorker(
+                "history",
+                BETWEEN_WRITES,
+                INTERVAL,
+                Duration.ofSeconds(1),
+                this::turn,
+                bug -> log.emit(Event.warn("internal_fault").reason("history: " + bug)));
+    }
+
+    // The history's worker has no heartbeat: a disk that hangs here is no reason to restart the process that steers the
+    // proxies.
+    @Override
+    public void start() {
+        worker.start();
+    }
+
+    /** Takes a sample if one is due, and returns the pause until the next turn. */
+    Duration turn() {
+        if (!begun) {
+            begun = true;
+            clearUnfinished();
+            // The first sample waits, so that the first health checks run before it.
+            return INTERVAL.dividedBy(2);
+        }
+        int quiet = quietTurns.incrementAndGet();
+        SamplingInterval.Step step = lastHealthySample
+                .map(last -> SamplingInterval.whileHealthy(quiet, last.backends()))
+                .orElse(SamplingInterval.Step.SAMPLE);
+        if (step == SamplingInterval.Step.SAMPLE) {
+            Sample sample = look();
+            lastHealthySample = Optional.of(sample)
+                    .filter(seen ->
+                            seen.overview().causes().stream().allMatch(cause -> cause.condition() == Condition.WELL));
+            return SamplingInterval.afterSample(sample.backends());
+        }
+        if (step == SamplingInterval.Step.COUNT_TRAFFIC) {
+            countTraffic(totals.get(), clock.instant());
+        }
+        skippedUntil = Optional.of(clock.instant());
+        return INTERVAL;
+    }
+
+    /**
+     * Removes the temporary files of a process that died while writing. Most history files are not written again for a
+     * long time, or ever.
+     */
+    private void clearUnfinished() {
+        writing.lock();
+        try {
+            AtomicFile.clear(directory);
+        } catch (IOException notThere) {
+            // Ignore a failed clean-up: the next write reports what is wrong with the history directory.
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    Sample look() {
+        writing.lock();
+        try {
+            countSkippedTurns();
+            Sample sample = samples.get();
+            Instant now = clock.instant();
+            take(sample, now);
+            series.see(sample.servers(), now);
+            countTraffic(totals.get(), now);
+            disk.write(() -> write(
+                    now,
+                    uptimes.isAnotherDay(now)
+                            || Duration.between(uptimeWritten, now).abs().compareTo(BETWEEN_WRITES) >= 0));
+            uptimes.count(sample.overview(), sample.micros(), now);
+            return sample;
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    /**
+     * Counts the time in which samples were skipped as healthy, so that a fault which the next sample finds is not
+     * dated back into it.
+     */
+    private void countSkippedTurns() {
+        skippedUntil
+                .filter(until -> !uptimes.isAnotherDay(until))
+                .ifPresent(until -> lastHealthySample.ifPresent(
+                        sample -> uptimes.count(sample.overview(), sample.micros(), until)));
+        skippedUntil = Optional.empty();
+    }
+
+    private synchronized void take(Sample sample, Instant now) {
+        services = sample.overview().services();
+        down.keySet().retainAll(sample.unproven().keySet());
+        sample.unproven().forEach((backend, since) -> since.ifPresent(at -> down.putIfAbsent(backend, at)));
+        unwritten.addAll(open.see(sample.overview().causes(), sample.overview().grace(), now));
+        unwritten.subList(0, Math.max(0, unwritten.size() - MAX_UNWRITTEN)).clear();
+    }
+
+    private synchronized void countTraffic(Map<String, Traffic> counters, Instant now) {
+        traffic.see(counters, now);
+    }
+
+    private void write(Instant now, boolean all) throws IOException {
+        DurableDirectory.makePrivate(directory);
+        journal.append(unwritten.stream().map(JsonRecords::text).toList());
+        SavedOpenIncidents still;
+        synchronized (this) {
+            unwritten.clear();
+            still = new SavedOpenIncidents(now, open.lasting(), Map.copyOf(down));
+        }
+        if (still.differsFrom(written) || (all && !still.incidents().isEmpty())) {
+            still.write(directory.resolve(OPEN));
+            written = still;
+        }
+        events.write();
+        observations.write(now, all);
+        if (all) {
+            uptimes.write();
+            uptimeWritten = now;
+        }
+    }
+
+    /** Returns the overview with each cause dated to the time at which it began. */
+    public synchronized Verdict dated(Verdict overview) {
+        return overview.with(open::dated);
+    }
+
+    /** Returns since when the backend has had that verdict. For a backend that is down, the time survives restarts. */
+    public Instant since(BackendId backend, BackendVerdict verdict) {
+        return verdict.status() == BackendVerdict.Status.DOWN
+                ? down.getOrDefault(backend.toString(), verdict.since())
+                : verdict.since();
+    }
+
+    /**
+     * Returns the open incidents, then the ended ones from the newest. If a service or node is named, returns only its
+     * incidents.
+     */
+    public List<Incident> incidents(Optional<String> about, int limit) {
+        List<Incident> recent;
+        synchronized (this) {
+            recent = Stream.concat(open.lasting().stream(), unwritten.reversed().stream())
+                    .toList();
+        }
+        Predicate<Incident> wanted = one ->
+                about.isEmpty() || one.node().equals(about) || one.services().contains(about.get());
+        List<Incident> kept = journal.newestFirst(about.orElse(""))
+                .flatMap(line -> JsonRecords.readIfValid(line, Incident.class).stream())
+                .filter(wanted)
+                .limit(limit)
+                .toList();
+        return Incident.withoutCrashesOfLoops(Stream.concat(recent.stream().filter(wanted), kept.stream())
+                .distinct()
+                .limit(limit)
+                .toList());
+    }
+
+    /** Returns the causes of the open incidents. Before the start, they are those that the previous process left open. */
+    public synchronized List<Cause> openCauses() {
+        return open.lasting().stream().map(Incident::asCause).toList();
+    }
+
+    /** Returns what {@code --observe} has recorded since then, the newest first. */
+    public List<Observation> observations(Instant since) {
+        return observations.since(since);
+    }
+
+    public LatencyWeightSeries series() {
+        return series;
+    }
+
+    public Uptime ofService(String name) {
+        return uptimes.of(UptimeTracker.SERVICE + name, clock.instant());
+    }
+
+    public Uptime ofNode(String name) {
+        return uptimes.of(UptimeTracker.NODE + name, clock.instant());
+    }
+
+    /** Returns the service's condition in the last sample. */
+    public Condition condition(String service) {
+        return services.getOrDefault(service, Condition.UNKNOWN);
+    }
+
+    /** Returns the service's traffic that this node has counted in the last minute; empty if no proxy reports it. */
+    public synchronized Optional<Traffic> traffic(String service) {
+        return traffic.of(service);
+    }
+
+    /** The last events as lines, the oldest first, those of earlier processes included. */
+    public List<String> events(int limit) {
+        return events.last(limit);
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+        if (writing.tryLock()) {
+            try {
+                disk.write(() -> write(clock.instant(), true));
+            } finally {
+                writing.unlock();
+            }
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package org.bolabaden.outrider.report.notify;
+
+import io.micrometer.core.instrument.Tags;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.report.verdict.LatestVerdict;
+import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.observe.AlarmType;
+import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
+
+/** The verdict as gauges, with the levels that messages have. Nothing has a series while all is well. */
+public final class OutageAndFaultGauges {
+    private OutageAndFaultGauges() {}
+
+    public static void register(LatestVerdict verdict, DynamicSeriesMeters meters) {
+        meters.gauges(
+                "outrider.service.down",
+                "1 while 'outrider status' reports the service as down, or the service is flapping.",
+                () -> verdict.get().map(OutageAndFaultGauges::down).orElse(Map.of()));
+        meters.gauges(
+                "outrider.causes",
+                "Problems that 'outrider status' lists as faults.",
+                () -> verdict.get().map(OutageAndFaultGauges::causes).orElse(Map.of()));
+    }
+
+    private static Map<Tags, Integer> down(Verdict verdict) {
+        ActiveAlarms alarms = new ActiveAlarms(verdict, _ -> false);
+        return alarms.raised().values().stream()
+                .filter(alarm -> alarm.type() == AlarmType.SITE_DOWN)
+                .collect(Collectors.toMap(alarm -> Tags.of("service", alarm.subject()), _ -> 1));
+    }
+
+    private static Map<Tags, Long> causes(Verdict verdict) {
+        return verdict.causes().stream()
+                .filter(cause -> cause.condition().isBad())
+                .collect(Collectors.groupingBy(OutageAndFaultGauges::labels, Collectors.counting()));
+    }
+
+    private static Tags labels(Cause cause) {
+        return Tags.of("kind", cause.kind().word())
+                .and("level", Alarm.level(cause).word())
+                .and("service", cause.about().service().orElse(""))
+                .and("node", cause.about().node().orElse(""));
+    }
+}

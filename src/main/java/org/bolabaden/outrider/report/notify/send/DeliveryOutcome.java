@@ -1,0 +1,45 @@
+package org.bolabaden.outrider.report.notify.send;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/** The result of one attempt to deliver a message. */
+public sealed interface DeliveryOutcome {
+    /** Describes the result of the delivery in one line, without secrets. */
+    String words();
+
+    /** The receiver accepted the message. */
+    record Delivered(String words) implements DeliveryOutcome {}
+
+    /**
+     * The receiver passed the message to only some of its targets. It is not retried, because those targets would get
+     * it again.
+     */
+    record PartlyDelivered(String words) implements DeliveryOutcome {}
+
+    /**
+     * The message was not delivered.
+     *
+     * @param retryAfter how long the receiver asks Outrider to wait; empty if it did not say
+     */
+    record Failed(String words, Optional<Duration> retryAfter, Failure failure) implements DeliveryOutcome {
+        static Failed because(String words) {
+            return new Failed(words, Optional.empty(), Failure.NO_ANSWER);
+        }
+
+        static Failed refused(String words) {
+            return new Failed(words, Optional.empty(), Failure.REFUSED);
+        }
+    }
+
+    /** How an attempt has failed. */
+    enum Failure {
+        NO_ANSWER,
+        /** The receiver has a fault of its own, which may pass. */
+        SERVER_ERROR,
+        /** The receiver will give the same answer until a setting is corrected. */
+        REFUSED,
+        /** The receiver has had too many messages. */
+        LIMITED
+    }
+}

@@ -1,0 +1,193 @@
+package org.bolabaden.outrider.report.stages;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.dns.DnsStatus;
+import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
+import org.bolabaden.outrider.config.distribution.DistributionStatus;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.load.advice.IgnoredServicesFileWarning;
+import org.bolabaden.outrider.config.registry.load.advice.ApiListenAddressWarning;
+import org.bolabaden.outrider.config.registry.load.advice.PortConflictWarning;
+import org.bolabaden.outrider.config.registry.running.SuspiciousChange;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings;
+import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
+import org.bolabaden.outrider.report.verdict.NotReadyCauses;
+import org.bolabaden.outrider.report.verdict.VerdictInput;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
+
+/** Collects what is wrong with this node's files and with external services, each with its next step. */
+final class ConfigurationFaultCollector {
+    private final List<Cause> causes = new ArrayList<>();
+    private final Instant now;
+
+    private ConfigurationFaultCollector(Instant now) {
+        this.now = now;
+    }
+
+    static List<Cause> of(QueryableStages stages, Instant now) {
+        ConfigurationFaultCollector found = new ConfigurationFaultCollector(now);
+        Optional<SuspiciousChange> held = stages.registry().heldChange();
+        if (held.isPresent()) {
+            found.add(
+                    CauseKind.REGISTRY_HELD,
+                    stages.registry().error(),
+                    held.get().title(),
+                    "Revert the change. If it is intended: 'outrider render --allow-shrink'.");
+        } else {
+            found.add(
+                    CauseKind.REGISTRY,
+                    stages.registry().error(),
+                    "an earlier services.yaml is still in use",
+                    "Correct the files: 'outrider lint' lists the errors.");
+        }
+        DistributionStatus distribution = stages.distribution().status();
+        found.add(
+                CauseKind.DISTRIBUTION,
+                distribution.remoteError(),
+                "git fetch failed",
+                "Check that this node can access the Git repository named in distribution.yaml.");
+        found.add(
+                CauseKind.EDITION,
+                stages.editions().fault(),
+                "services.yaml cannot be synchronised between the nodes",
+                "Fix that error. 'outrider peers' shows which nodes run another version of the file.");
+        found.add(
+                CauseKind.CONFLICT,
+                distribution.conflicts().stream().reduce((one, other) -> one + ", " + other),
+                "two nodes edited services.yaml, and one edit was saved to a separate file",
+                "Merge that file into the original, then delete it.");
+        found.add(
+                CauseKind.UNREAD,
+                IgnoredServicesFileWarning.of(stages.settings()),
+                "an edit of services.yaml is ignored",
+                "Move the file as shown, or delete it. bootstrap.sh then recreates the symlink.");
+        stages.records()
+                .status()
+                .ifPresent(status -> found.add(status, stages.settings().dns()));
+        if (stages.traefik().silence().isEmpty()) {
+            stages.discovery()
+                    .view()
+                    .status()
+                    .fault()
+                    .ifPresent(fault -> found.causes.add(ProxyConfigFaults.ofDiscovery(fault, now)));
+        }
+        if (stages.settings().discovery().isPresent()) {
+            found.add(
+                    CauseKind.LISTEN,
+                    ApiListenAddressWarning.of(stages.settings(), stages.services()),
+                    "the other nodes cannot reach this node's Outrider",
+                    "Set api.listen in watcher.yaml, and restart Outrider.");
+        }
+        found.add(stages.discovery().view().status());
+        found.add(
+                CauseKind.STUCK,
+                stages.faults().keySet().stream().reduce((one, other) -> one + ", " + other),
+                "a part of Outrider hangs",
+                "Restart Outrider. The proxies keep serving meanwhile.");
+        stages.outputs()
+                .statuses()
+                .forEach(output -> ProxyConfigFaults.of(output, stages).ifPresent(found.causes::add));
+        if (stages.settings().haproxy().socket().isPresent()
+                && stages.actual().isEmpty()
+                && stages.haproxy().filter(HaproxyStage::isSilent).isEmpty()) {
+            found.causes.add(NotReadyCauses.waiting(
+                    VerdictInput.HAPROXY,
+                    "HAProxy has not answered yet",
+                    "its runtime socket has not been read yet",
+                    now));
+        }
+        stages.services().services().values().forEach(found::addOwnPort);
+        found.causes.addAll(FirewalledPorts.causes(
+                stages.registry().directory(), stages.services().services().values(), now));
+        return found.causes;
+    }
+
+    private void add(CauseKind kind, Optional<String> why, String title, String next) {
+        why.ifPresent(reason -> causes.add(Cause.ofConfiguration(kind, "", title, reason, next, now)));
+    }
+
+    /** A provider that fails is a fault even while the records are right, because the next withdrawal would fail too. */
+    private void add(DnsStatus status, Optional<DnsSettings> settings) {
+        CauseKind kind = CauseKind.DNS;
+        if (status.trouble().isPresent() && settings.isPresent()) {
+            add(
+                    kind,
+                    status.complaint(),
+                    "this node cannot change or withdraw its public DNS records",
+                    "If the provider refuses this node, "
+                            + credentials(settings.get().provider())
+                            + ". 'outrider dns plan' asks the provider again.");
+        } else {
+            add(
+                    kind,
+                    status.complaint(),
+                    "the public DNS records are incorrect",
+                    "'outrider dns plan' shows what differs.");
+        }
+    }
+
+    private static String credentials(DnsSettings.Provider provider) {
+        return switch (provider) {
+            case DnsSettings.Cloudflare cloudflare ->
+                "put a token that may edit the zone into "
+                        + cloudflare
+                                .tokenFile()
+                                .map(ConfigExcerptRedactor::missing)
+                                .orElse("CF_API_TOKEN");
+            case DnsSettings.Rfc2136 server ->
+                "put the key that may update " + server.zone() + " into "
+                        + server.keyFile()
+                                .map(ConfigExcerptRedactor::missing)
+                                .orElse("a file, and name that in dns.key_file");
+        };
+    }
+
+    private void add(DiscoveryStatus discovery) {
+        add(
+                CauseKind.HOP,
+                discovery.hops().stream()
+                        .filter(NodeHop::broken)
+                        .map(NodeHop::reason)
+                        .findFirst(),
+                discovery.unserved().isEmpty()
+                        ? "other nodes' containers do not see the client's address"
+                        : "this node does not serve all names of the other nodes",
+                "'outrider discovered' shows how requests are forwarded to each node, and the host names that"
+                        + " are not served here.");
+        add(
+                CauseKind.EDGE,
+                discovery.refused().stream().findFirst(),
+                "a node announces a Traefik URL that is not at its own address",
+                "Correct discovery.edge on that node.");
+        add(
+                CauseKind.SHARED,
+                discovery.excused().stream().reduce((one, other) -> one + "; " + other),
+                "a host name shared between nodes may admit unauthorised clients through another node",
+                "Forward between the nodes with the PROXY protocol, or list the middleware in discovery.harmless if"
+                        + " it ignores the client's address. 'outrider lint' shows how.");
+    }
+
+    /**
+     * Reports a service whose port a local server holds, but only if it has a primary: its clients would write to a
+     * replica once the primary moves. For other services it may be intended.
+     */
+    private void addOwnPort(Service service) {
+        if (service.primary().isEmpty()) {
+            return;
+        }
+        PortConflictWarning.of(service)
+                .ifPresent(why -> causes.add(Cause.ofService(
+                        CauseKind.OWN_PORT,
+                        service.name().value(),
+                        service.name() + " has no failover on this node",
+                        why,
+                        "Let the local server and HAProxy listen at different addresses or ports.",
+                        now)));
+    }
+}

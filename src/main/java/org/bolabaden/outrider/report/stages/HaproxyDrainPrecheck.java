@@ -1,0 +1,89 @@
+package org.bolabaden.outrider.report.stages;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
+import org.bolabaden.outrider.apply.haproxy.sync.ManagedServices;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.peers.Peer;
+import org.bolabaden.outrider.health.drain.DrainRefusedException;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.plan.EffectiveBackends;
+
+/** Finds out whether a drain can move clients in a HAProxy whose file the user wrote. */
+record HaproxyDrainPrecheck(QueryableStages stages) {
+    private static final int MAX_NAMES = 5;
+    private static final Set<String> LASTING = Set.of("down", "maint", "missing");
+
+    /**
+     * Warns of the services whose clients the drain cannot move on this node.
+     *
+     * @throws DrainRefusedException if the drain can move no client anywhere, and is not forced
+     */
+    void check(DrainTarget target, boolean forced, Consumer<String> warnings) throws DrainRefusedException {
+        Set<ServiceName> covered = target.among(stages.drainable()).stream()
+                .map(BackendId::service)
+                .collect(Collectors.toSet());
+        List<ServiceName> unsteered = steering().unsteered().stream()
+                .map(Service::name)
+                .filter(covered::contains)
+                .toList();
+        boolean cutOff = stages.settings().templates().isEmpty()
+                && stages.haproxy().filter(HaproxyStage::takesNoCommands).isPresent();
+        if (stages.settings().haproxy().observed()) {
+            warnings.accept("Outrider only observes HAProxy, so the drain moves no traffic on this node.");
+        }
+        if (unsteered.isEmpty() && !cutOff) {
+            return;
+        }
+        String why = cutOff
+                ? "Outrider cannot use HAProxy's socket, so the drain moves no traffic on this node."
+                        + " 'outrider status' says why."
+                : "Outrider has found no backend in HAProxy for " + names(unsteered)
+                        + ", so the drain does not move that traffic on this node. "
+                        + ManagedServices.remedy(unsteered.getFirst());
+        if ((cutOff || unsteered.size() == covered.size()) && !forced && !actsElsewhere(target)) {
+            throw new DrainRefusedException(target, why + " With --force the drain is saved anyway.");
+        }
+        warnings.accept(why);
+    }
+
+    private static String names(List<ServiceName> services) {
+        return services.stream().limit(MAX_NAMES).map(ServiceName::value).collect(Collectors.joining(", "))
+                + (services.size() > MAX_NAMES ? " and " + (services.size() - MAX_NAMES) + " more" : "");
+    }
+
+    /** Returns true if a peer, an agent-check or public DNS can follow the drain. */
+    private boolean actsElsewhere(DrainTarget target) {
+        return stages.peers().fleet().members().stream().anyMatch(Peer::up)
+                || stages.settings().api().agentCheck().isPresent()
+                || (target instanceof DrainTarget.OfNode
+                        && stages.settings().dns().isPresent());
+    }
+
+    /** Returns the backends that cannot take over a drained backend's clients, because HAProxy keeps them out. */
+    Set<BackendId> keptOut() {
+        Set<String> steered = steering().backends().keySet();
+        EffectiveBackends proxies = stages.proxies();
+        Set<BackendId> out = new HashSet<>();
+        stages.plan().services().forEach((name, service) -> {
+            if (steered.contains(name.value())) {
+                proxies.served(service)
+                        .servers()
+                        .forEach((backend, server) -> server.out()
+                                .filter(why -> LASTING.contains(why.state()))
+                                .ifPresent(why -> out.add(backend)));
+            }
+        });
+        return out;
+    }
+
+    private ManagedServices steering() {
+        return stages.haproxy().map(HaproxyStage::steering).orElse(ManagedServices.NONE);
+    }
+}

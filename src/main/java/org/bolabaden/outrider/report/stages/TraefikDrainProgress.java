@@ -1,0 +1,219 @@
+package org.bolabaden.outrider.report.stages;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.sessions.BackendSessionCounter;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.ServiceTree;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.DrainId;
+import org.bolabaden.outrider.health.drain.SiteClosure;
+import org.bolabaden.outrider.health.probe.socket.TcpActivity;
+import org.bolabaden.outrider.health.probe.socket.TcpInfoReader;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
+import org.jboss.logging.Logger;
+
+/**
+ * Tells what this node's Traefik still sends to drained HTTP backends.
+ *
+ * <p>Traefik's API shows whether a backend gets new requests. Nothing of Traefik counts the running ones: its metrics
+ * count a request when it ends, and never if the visitor leaves during the answer. So they are counted by the
+ * connections to the backend, as {@link TcpActivity} explains.
+ */
+public final class TraefikDrainProgress {
+    private static final Logger LOG = Logger.getLogger(TraefikDrainProgress.class);
+
+    private final TraefikPoller poller;
+
+    /**
+     * A backend to which Traefik may have sent requests.
+     *
+     * @param serving whether it still gets new ones
+     * @param addresses where its requests are counted, each with whether it speaks HTTP/1 without TLS
+     */
+    private record Drained(boolean serving, Map<InetSocketAddress, Boolean> addresses) {}
+
+    /** Asks the Traefik that the poller follows. */
+    public TraefikDrainProgress(TraefikPoller poller) {
+        this.poller = poller;
+    }
+
+    /** Returns the load of each drained backend that Traefik has a service for; none if its API has never answered. */
+    Map<BackendId, BackendSessionCounter.Busy> busy(QueryableStages stages) {
+        Map<BackendId, Drained> drained =
+                poller.running().map(traefik -> drained(stages, traefik)).orElse(Map.of());
+        List<TcpActivity> connections = connections(drained.values());
+        Map<BackendId, BackendHealth> health = stages.health().snapshot();
+        Map<BackendId, BackendSessionCounter.Busy> busy = new HashMap<>();
+        drained.forEach((id, backend) -> {
+            // A backend that hangs always has a check waiting, and would never count as empty.
+            BackendHealth known = health.get(id);
+            boolean down = known != null && known.verdict().status() == BackendVerdict.Status.DOWN;
+            long sessions =
+                    Math.max(down ? 0 : running(backend, connections), streams(stages, id, backend, connections));
+            busy.put(id, new BackendSessionCounter.Busy(sessions, backend.serving()));
+        });
+        return busy;
+    }
+
+    /** A stream may outlast another drain, since its client reconnects to another copy. At a closed site it would go on writing. */
+    private long streams(QueryableStages stages, BackendId id, Drained backend, List<TcpActivity> connections) {
+        List<TcpActivity> own = connections.stream()
+                .filter(one -> backend.addresses().containsKey(one.server()))
+                .toList();
+        return stages.services()
+                .service(id.service())
+                .filter(service -> isClosed(stages, service))
+                .flatMap(service -> poller.running()
+                        .map(traefik -> new OpenStreamCounter(traefik, stages.traefikMetrics()).among(own, service)))
+                .orElse(0L);
+    }
+
+    private static boolean isClosed(QueryableStages stages, Service service) {
+        return stages.drains().inForce().closures().containsKey(service.name());
+    }
+
+    /** Returns the URLs of this node's containers behind the route. */
+    public List<URI> containers(QueryableStages stages, DiscoveredRoute route) {
+        return poller.running().stream()
+                .flatMap(traefik -> servers(routersOf(route, stages, traefik), traefik))
+                .toList();
+    }
+
+    private Map<BackendId, Drained> drained(QueryableStages stages, TraefikConfig traefik) {
+        Set<BackendId> ids = stages.drained();
+        Set<DrainId> drains =
+                stages.drains().inForce().all().stream().map(Drain::id).collect(Collectors.toSet());
+        Set<Endpoint> stillInUse = stages.services().backends().stream()
+                .filter(backend -> !ids.contains(backend.id()))
+                .map(Backend::address)
+                .collect(Collectors.toSet());
+        Map<BackendId, Drained> drained = new HashMap<>();
+        for (ServicePlan plan : stages.plan().services().values()) {
+            Service service = plan.service();
+            for (ServerPlan server : plan.servers()) {
+                Backend backend = server.backend();
+                if (service.section() != ServicesYamlSection.HTTP || !ids.contains(backend.id())) {
+                    continue;
+                }
+                if (service.route().isEmpty()) {
+                    written(
+                                    service,
+                                    server,
+                                    poller.loadedServices().during(drains),
+                                    isClosed(stages, service) ? Set.of() : stillInUse)
+                            .ifPresent(one -> drained.put(backend.id(), one));
+                } else if (backend.local()) {
+                    drained.put(
+                            backend.id(), labelled(service.route().get(), isClosed(stages, service), stages, traefik));
+                }
+            }
+        }
+        return drained;
+    }
+
+    /** Describes a backend of services.yaml; empty if Traefik does not show its service. */
+    private static Optional<Drained> written(
+            Service service, ServerPlan server, Optional<ServiceTree> loaded, Set<Endpoint> stillInUse) {
+        String name = service.name().value() + "@file";
+        if (loaded.isPresent() && !loaded.get().services().containsKey(name)) {
+            return Optional.empty();
+        }
+        Backend backend = server.backend();
+        Optional<InetSocketAddress> address = server.address()
+                .or(() -> HostName.literal(backend.address().host()))
+                .map(host -> new InetSocketAddress(host, backend.address().port()));
+        boolean closed = loaded.filter(
+                        tree -> tree.services().containsKey(SiteClosure.router(service.name()) + "@file"))
+                .isPresent();
+        boolean serving = loaded.isEmpty()
+                || loaded.get().firstServers(name).stream()
+                        .anyMatch(url -> backend.url()
+                                        .map(Endpoint::of)
+                                        .orElse(backend.address())
+                                        .equals(Endpoint.of(url))
+                                || (address.isPresent() && address.equals(literal(url))));
+        // A connection does not show for which service it is used, so an address that others share is not counted.
+        boolean shared = backend.url().isPresent() || stillInUse.contains(backend.address());
+        boolean http1 = !backend.tls() && !backend.wire().http2();
+        return Optional.of(
+                new Drained(serving && !closed, shared || address.isEmpty() ? Map.of() : Map.of(address.get(), http1)));
+    }
+
+    /** Describes this node's container behind a route. Discovery knows whether it gets new requests. */
+    private static Drained labelled(
+            DiscoveredRoute route, boolean wholeHost, QueryableStages stages, TraefikConfig traefik) {
+        Stream<Router> ofHost = traefik.http().routers().values().stream()
+                .filter(router -> wholeHost
+                        && !router.isOwn()
+                        && router.rule()
+                                .filter(rule ->
+                                        rule.hosts().contains(route.host().text()))
+                                .isPresent());
+        Map<InetSocketAddress, Boolean> addresses = new HashMap<>();
+        servers(Stream.concat(routersOf(route, stages, traefik), ofHost), traefik)
+                .forEach(url ->
+                        literal(url).ifPresent(address -> addresses.put(address, "http".equals(url.getScheme()))));
+        return new Drained(false, addresses);
+    }
+
+    private static Stream<Router> routersOf(DiscoveredRoute route, QueryableStages stages, TraefikConfig traefik) {
+        return stages.discovery().view().own().stream()
+                .flatMap(offers -> offers.routes().stream())
+                .filter(offered -> offered.host().equals(route.host())
+                        && offered.path().orElse("/").equals(route.path()))
+                .flatMap(offered -> Stream.ofNullable(traefik.http().routers().get(offered.router())));
+    }
+
+    private static Stream<URI> servers(Stream<Router> routers, TraefikConfig traefik) {
+        ServiceTree services = new ServiceTree(traefik.http().services());
+        return routers.flatMap(router -> services.servers(router.service()).stream());
+    }
+
+    // A name in a label may be one that only Traefik's network resolves.
+    static Optional<InetSocketAddress> literal(URI url) {
+        Endpoint server = Endpoint.of(url);
+        return HostName.literal(server.host()).map(host -> new InetSocketAddress(host, server.port()));
+    }
+
+    private static List<TcpActivity> connections(Collection<Drained> drained) {
+        try {
+            return TcpInfoReader.ofOthersTo(drained.stream()
+                    .flatMap(backend -> backend.addresses().keySet().stream())
+                    .collect(Collectors.toSet()));
+        } catch (IOException untold) {
+            LOG.debug("the requests that run through Traefik cannot be counted", untold);
+            return List.of();
+        }
+    }
+
+    private static long running(Drained backend, List<TcpActivity> connections) {
+        return connections.stream()
+                .filter(connection -> {
+                    Boolean http1 = backend.addresses().get(connection.server());
+                    return http1 != null && connection.hasRunningRequest(http1);
+                })
+                .count();
+    }
+}

@@ -1,0 +1,112 @@
+package org.bolabaden.outrider.report.verdict;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.plan.EffectiveBackends;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServicePlan;
+
+/** Joins the plan, the checks and what HAProxy has into the facts of each service. Pure. */
+record ServiceStateAssembler(NodeState state) {
+
+    private static final Set<FailureReason.Kind> NO_HOST =
+            Set.of(FailureReason.Kind.CONNECT_TIMEOUT, FailureReason.Kind.UNREACHABLE);
+
+    List<VerdictInput.OfService> all() {
+        return Stream.concat(
+                        state.plan().services().values().stream()
+                                .map(service -> service(service, state.proxies().served(service))),
+                        PlannedRouting.of(state.plan()).passed().stream().map(this::passed))
+                .toList();
+    }
+
+    /** Returns true if the plan has one server for all clients, and the proxy sends clients to another. */
+    static boolean servesBesidePrimary(ServicePlan service, EffectiveBackends proxies) {
+        if (!service.exclusive() || service.servers().stream().noneMatch(ServerPlan::serving)) {
+            return false;
+        }
+        EffectiveBackends.Served served = proxies.served(service);
+        return service.servers().stream().anyMatch(server -> served.serving(server) && !server.serving());
+    }
+
+    private VerdictInput.OfService service(ServicePlan one, EffectiveBackends.Served served) {
+        Service service = one.service();
+        boolean site = service.section() == ServicesYamlSection.HTTP;
+        Optional<String> deadProxy = state.self().deadProxies().containsKey(VerdictInput.HAPROXY)
+                        && !served.servers().isEmpty()
+                ? Optional.of(VerdictInput.HAPROXY)
+                : Optional.of(VerdictInput.TRAEFIK)
+                        .filter(proxy -> site && state.self().deadProxies().containsKey(proxy));
+        return new VerdictInput.OfService(
+                service.name().value(),
+                site,
+                one.servers().stream()
+                        .filter(server -> isExpected(server.backend())
+                                || (deadProxy.isPresent() ? server.serving() : served.serving(server)))
+                        .map(server ->
+                                backend(server, deadProxy.isPresent() ? EffectiveBackends.Served.AS_PLANNED : served))
+                        .toList(),
+                service.dependsOn().stream().map(ServiceName::value).toList(),
+                one.panic(),
+                deadProxy);
+    }
+
+    /** An absent container is no backend. A standby is one, and so is a server in maintenance. */
+    private boolean isExpected(Backend backend) {
+        BackendHealth known = state.health().get(backend.id());
+        return known == null
+                || known.verdict().status() != BackendVerdict.Status.ABSENT
+                || known.verdict().standsBy()
+                || backend.isPaused();
+    }
+
+    private VerdictInput.OfService passed(PassthroughService passed) {
+        List<VerdictInput.OfBackend> backends = passed.byBackend().entrySet().stream()
+                .map(one -> new VerdictInput.OfBackend(
+                        one.getKey().id().endpoint().toString(),
+                        one.getKey().node().value(),
+                        one.getValue().status(),
+                        one.getValue().serves(),
+                        false,
+                        one.getValue().drained()
+                                || state.planned().reason(one.getKey().node()).isPresent(),
+                        state.now(),
+                        one.getValue().why()))
+                .toList();
+        Optional<String> deadProxy =
+                Optional.of(VerdictInput.TRAEFIK).filter(state.self().deadProxies()::containsKey);
+        return new VerdictInput.OfService(
+                passed.service().name().value(), false, backends, List.of(), Optional.empty(), deadProxy);
+    }
+
+    private VerdictInput.OfBackend backend(ServerPlan server, EffectiveBackends.Served served) {
+        Backend backend = server.backend();
+        BackendVerdict verdict = Objects.requireNonNullElseGet(
+                        state.health().get(backend.id()), () -> BackendHealth.unverified(state.now()))
+                .verdict();
+        Optional<EffectiveBackends.Out> out = verdict.alive() ? served.out(server) : Optional.empty();
+        Optional<FailureReason> failure = out.isEmpty() ? verdict.evidence().lastFailure() : Optional.empty();
+        return new VerdictInput.OfBackend(
+                backend.id().endpoint().toString(),
+                backend.node().value(),
+                out.isPresent() ? BackendVerdict.Status.DOWN : verdict.status(),
+                served.serving(server),
+                failure.filter(why -> NO_HOST.contains(why.kind())).isPresent(),
+                state.planned().reason(backend).isPresent() || backend.isPaused(),
+                out.isPresent() ? state.now() : state.downSince().getOrDefault(backend.id(), verdict.since()),
+                out.map(EffectiveBackends.Out::reason).orElse(verdict.up() ? server.reason() : verdict.reason()),
+                failure.map(_ -> state.findings().checks().get(backend.id())));
+    }
+}

@@ -1,0 +1,129 @@
+package org.bolabaden.outrider.sidecar;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
+import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
+import org.bolabaden.outrider.apply.haproxy.desired.ServersUpAtStartup;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.traffic.PassiveCheckSignal;
+import org.bolabaden.outrider.apply.haproxy.traffic.TrafficListener;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.jboss.logging.Logger;
+
+/**
+ * Feeds HAProxy's state back to the earlier stages: the servers that it uses when Outrider first sees it, and the
+ * backends that fail users' requests.
+ */
+final class HaproxyHealthFeedback implements Stage, TrafficListener {
+    // The timeout for reading HAProxy's state at the start. It normally answers, or fails, within a millisecond. If it
+    // is slower, the stage that applies plans to HAProxy reads the state later.
+    private static final Duration DEADLINE = Duration.ofMillis(250);
+    private static final Logger LOG = Logger.getLogger(HaproxyHealthFeedback.class);
+
+    private final Supplier<QueryableStages> stages;
+    private final HealthCheckStages checking;
+    private final HaproxyMetrics metrics;
+    private boolean stateRead;
+
+    HaproxyHealthFeedback(Supplier<QueryableStages> stages, HealthCheckStages checking, HaproxyMetrics metrics) {
+        this.stages = stages;
+        this.checking = checking;
+        this.metrics = metrics;
+    }
+
+    /**
+     * Reads HAProxy's state before the first check, which would otherwise decide at once about a backend that has no
+     * history.
+     */
+    @Override
+    public void configure(Configuration now) {
+        if (!stateRead) {
+            stateRead = true;
+            now.settings().haproxy().socket().ifPresent(this::readState);
+        }
+    }
+
+    private void readState(String socket) {
+        try {
+            adopt(ActualState.read(new RuntimeSocket(socket, DEADLINE)));
+        } catch (IOException notThere) {
+            // The stage that applies plans to HAProxy reports its absence, and reads its state once it runs.
+            LOG.debug("HAProxy does not answer at the start", notThere);
+        }
+    }
+
+    /** Takes over which servers are in use, and returns true if that calls for a new plan. */
+    boolean adopt(ActualState found) {
+        Map<BackendId, InetAddress> serving = ServersUpAtStartup.of(
+                        found, stages.get().services().services().values())
+                .serving();
+        boolean held = stages.get()
+                .primaries()
+                .adopt(serving.keySet().stream()
+                        .collect(Collectors.groupingBy(BackendId::service, Collectors.toSet())));
+        return stages.get().health().adopt(serving) || held;
+    }
+
+    /**
+     * Takes over which servers are in use from a HAProxy that started after Outrider, and requests a new plan if
+     * needed. That HAProxy made the servers in its file ready, which earlier plans did not know.
+     *
+     * @return the number of the last plan that is outdated by this; 0 if none is
+     */
+    long onFirstSeen(ActualState found) {
+        // Check the rendered files again: HAProxy may have started with one that was just being replaced.
+        stages.get().outputs().look();
+        if (!adopt(found)) {
+            return 0;
+        }
+        // Read the latest plan's number before requesting a new plan, so that the new one does not count as outdated.
+        long outdated = stages.get().planned().begun();
+        stages.get().planner().replan();
+        return outdated;
+    }
+
+    /**
+     * Checks a backend at once after users' requests met an error there: as many checks as a verdict needs, within one
+     * fast interval.
+     */
+    @Override
+    public void suspected(BackendId backend, PassiveCheckSignal signal) {
+        NodeSettings.HealthChecks checks = stages.get().settings().healthChecks();
+        // A busy backend looks stalled again and again, and more checks would only lengthen its queue.
+        if (checks.passive()
+                && !(signal == PassiveCheckSignal.STALL
+                        && stages.get().health().busy().contains(backend))) {
+            metrics.suspected(signal);
+            if (signal == PassiveCheckSignal.CONNECT_ERRORS) {
+                checking.followed().connectionFailed(backend);
+                checking.falls().connectionFailed(backend);
+            }
+            checking.engine().suspect(backend, checks.consecutiveFailures(), checks.succession());
+        }
+    }
+
+    @Override
+    public void answered(BackendId backend, Instant after) {
+        stages.get().health().answeredVisitor(backend, after);
+    }
+
+    @Override
+    public void counted() {
+        stages.get().outliers().onHaproxyRead();
+        stages.get()
+                .haproxy()
+                .flatMap(HaproxyStage::responses)
+                .ifPresent(counts -> checking.falls().counted(counts).forEach(checking.engine()::probeSoon));
+    }
+}

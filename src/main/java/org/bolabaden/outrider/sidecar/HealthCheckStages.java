@@ -1,0 +1,126 @@
+package org.bolabaden.outrider.sidecar;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
+import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.fleet.peers.HealthCheckSharingStage;
+import org.bolabaden.outrider.fleet.watch.RedundantCheckFilter;
+import org.bolabaden.outrider.health.followed.FallThresholdGuards;
+import org.bolabaden.outrider.health.followed.FollowedServerCheckFilter;
+import org.bolabaden.outrider.health.followed.HaproxyServerReport;
+import org.bolabaden.outrider.health.probe.ProbeListener;
+import org.bolabaden.outrider.health.probe.ProbeMetrics;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.probe.RecentCheckDurations;
+import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
+import org.bolabaden.outrider.health.replicas.MixedRolePoolDetector;
+import org.bolabaden.outrider.health.standby.StandbyFailureFilter;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
+import org.bolabaden.outrider.health.verdicts.ReachabilityProber;
+import org.bolabaden.outrider.report.traffic.HealthCheckCounter;
+
+/** The stages that check backends and judge their health. */
+record HealthCheckStages(
+        AllowedAddressPolicy addresses,
+        ProbeEngine engine,
+        RedundantCheckFilter watch,
+        HealthTracker health,
+        RecentCheckDurations recent,
+        ReachabilityProber witnesses,
+        HealthCheckSharingStage sharing,
+        HealthCheckCounter counts,
+        MixedRolePoolDetector replicas,
+        StandbyFailureFilter standbys,
+        FollowedServerCheckFilter followed,
+        FallThresholdGuards falls) {
+    /** Hands each result to the list of recent checks, to the counts, to the watch for replicas and to the health tracker. */
+    private record Results(
+            ProbeListener health, RecentCheckDurations recent, HealthCheckCounter counts, MixedRolePoolDetector replicas)
+            implements ProbeListener {
+        @Override
+        public Duration onResult(Backend backend, ProbeResult result) {
+            recent.onResult(backend, result);
+            counts.judged(backend, result);
+            replicas.checked(backend, result);
+            return health.onResult(backend, result);
+        }
+
+        @Override
+        public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
+            return health.oneMore(backend, failed);
+        }
+    }
+
+    static HealthCheckStages of(StageContext context, ConfigurationStages configuration, LateBoundStages later) {
+        NodeSettings settings = context.settings();
+        ReachabilityProber witnesses =
+                new ReachabilityProber(context.events(), configuration::running, later::health, later::engine);
+        HealthCheckCounter counts = new HealthCheckCounter(
+                configuration::services, configuration.peers().checkNotices());
+        HealthTracker health = new HealthTracker(
+                Judgement.of(settings.healthChecks()),
+                context.clock(),
+                () -> ThreadLocalRandom.current().nextDouble(),
+                later::onVerdict,
+                witnesses,
+                later.sharedPacing().orWhileUp(configuration.discovery().view()::pace),
+                new OnDemandCheckRunner(later::engine, counts));
+
+        ProbeMetrics probes = new ProbeMetrics(context.meters(), counts::sent);
+        RecentCheckDurations recent = new RecentCheckDurations();
+        AllowedAddressPolicy addresses = AllowedAddressPolicy.of(configuration::settings, configuration::services);
+        MixedRolePoolDetector replicas = new MixedRolePoolDetector(
+                () -> configuration.registry().running().registry(),
+                backend -> later.engine().probeOnce(backend));
+        FallThresholdGuards falls = new FallThresholdGuards(health);
+        StandbyFailureFilter standbys = new StandbyFailureFilter(
+                health::of,
+                port -> later.engine()
+                        .probePatiently(port, port.check().schedule().timeout()),
+                new Results(falls, recent, counts, replicas));
+        FollowedServerCheckFilter followed = new FollowedServerCheckFilter(standbys, context.clock());
+        RedundantCheckFilter watch = new RedundantCheckFilter(
+                configuration.discovery(),
+                later::engine,
+                health,
+                followed,
+                probes,
+                () -> configuration.peers().fleet().healthyRoutes(),
+                configuration.peers()::publishSoon);
+        ProbeEngine engine = ProbeEngine.start(
+                ProbeDefaults.settings(
+                        settings.node(),
+                        configuration::services,
+                        settings.healthChecks().maxConcurrent(),
+                        addresses),
+                watch,
+                context.events());
+        HealthCheckSharingStage sharing = new HealthCheckSharingStage(context.vertx(), health, engine, configuration::running);
+        return new HealthCheckStages(
+                addresses, engine, watch, health, recent, witnesses, sharing, counts, replicas, standbys, followed,
+                falls);
+    }
+
+    /** Makes one check beside the schedule, which does not count as a visitor either. */
+    CompletionStage<ProbeResult> probeOnce(Backend backend, Backend request) {
+        return engine.probeOnce(request).thenApply(result -> {
+            counts.sent(backend, result);
+            return result;
+        });
+    }
+
+    /** Takes what HAProxy says of its servers. */
+    void reported(Map<BackendId, HaproxyServerReport> reports) {
+        standbys.reported(reports, Instant.now());
+        health.checkedByUsersHaproxy(falls.reported(reports));
+        followed.reported(reports).forEach(engine::probeSoon);
+    }
+}

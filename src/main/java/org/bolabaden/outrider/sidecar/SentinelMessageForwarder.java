@@ -1,0 +1,27 @@
+package org.bolabaden.outrider.sidecar;
+
+import io.smallrye.common.annotation.NonBlocking;
+import jakarta.enterprise.context.ApplicationScoped;
+import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
+import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+
+/**
+ * Passes the messages of Sentinels and Redis servers from the channel {@code sentinel-signals} to the stage that finds
+ * primaries.
+ */
+@ApplicationScoped
+class SentinelMessageForwarder {
+    private final QueryableStages stages;
+
+    SentinelMessageForwarder(QueryableStages stages) {
+        this.stages = stages;
+    }
+
+    // Without @NonBlocking each signal would be handed to a worker, which costs more than processing it.
+    @Incoming("sentinel-signals")
+    @NonBlocking
+    void heard(PrimarySignalMessage signal) {
+        stages.primaries().heard(signal);
+    }
+}

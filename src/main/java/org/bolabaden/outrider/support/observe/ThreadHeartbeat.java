@@ -1,0 +1,70 @@
+package org.bolabaden.outrider.support.observe;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Shows whether a long-running thread is still working. The thread beats in each turn of its loop. If it has ended, or
+ * has not beaten for longer than any turn may take, the process cannot recover by itself, and so reports that it is not
+ * live.
+ */
+public final class ThreadHeartbeat {
+    private static final int FAILURES_THAT_LAST = 3;
+
+    private final AtomicInteger failedTurns = new AtomicInteger();
+    private final Thread thread;
+    private final long longestNanos;
+    private volatile long last;
+
+    /**
+     * Creates the heartbeat of a thread, counting from now.
+     *
+     * @param longest the longest that a turn may take: its own deadlines plus a wide margin
+     */
+    public ThreadHeartbeat(Thread thread, Duration longest) {
+        this.thread = thread;
+        this.longestNanos = longest.toNanos();
+        this.last = System.nanoTime();
+    }
+
+    /** Records that the thread has begun another turn. */
+    public void beat() {
+        last = System.nanoTime();
+    }
+
+    /** The thread's name. */
+    public String name() {
+        return thread.getName();
+    }
+
+    /**
+     * Returns what is wrong with the thread.
+     *
+     * @param now the current {@link System#nanoTime}
+     * @return empty if the thread is working or has not been started yet
+     */
+    public Optional<String> fault(long now) {
+        return switch (thread.getState()) {
+            case NEW -> Optional.empty();
+            case TERMINATED -> Optional.of("has ended");
+            default -> {
+                long silent = now - last;
+                yield silent > longestNanos
+                        ? Optional.of(
+                                "has been stuck for " + Duration.ofNanos(silent).toSeconds() + " s")
+                        : Optional.empty();
+            }
+        };
+    }
+
+    /** Records how a turn has ended. */
+    void ended(boolean failed) {
+        failedTurns.set(failed ? failedTurns.get() + 1 : 0);
+    }
+
+    /** Returns true if the thread's last turns have all ended with a bug. */
+    public boolean keepsFailing() {
+        return failedTurns.get() >= FAILURES_THAT_LAST;
+    }
+}

@@ -1,0 +1,49 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.released.StoredFiles;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Orders are written as the releases wrote them. */
+class OrderStateFilesTest {
+    @TempDir
+    Path scratch;
+
+    @Test
+    void ordersAreWrittenBackUnchanged() throws Exception {
+        for (Path file : StoredFiles.released("orders.json")) {
+            assertIsWrittenBack(Files.readString(file));
+        }
+    }
+
+    @Test
+    void aClaimAndAStuckOrderAreWrittenBackUnchanged() throws Exception {
+        assertIsWrittenBack("""
+                {"node":"birch","authority":"https://ca.test/dir",\
+                "thumbprint":"rVD_tp2dwRtebH_aTdPzwiygxONbxk8McjRUjtHcdK8","able":["a.test","b.test"],\
+                "claim":{"since":7,"begun":true,"sets":[{"names":"a.test","dns":true}]},\
+                "stuck":{"c.test":{"node":"birch","at":5,"count":2,"retry_after":9,"reason":"r","remedy":"m"}},\
+                "history":{}}""");
+    }
+
+    private void assertIsWrittenBack(String content) {
+        NodeOrderReport report = OrderReportJson.read(content).orElseThrow();
+        OrderStateFiles files = new OrderStateFiles(scratch, event -> Assertions.fail(event.toString()));
+
+        files.save(report);
+
+        assertThat(scratch.resolve("certificates/orders/orders.json"))
+                .content()
+                .isEqualTo(content)
+                .isEqualTo(OrderReportJson.write(report));
+        assertThat(files.read(report.remembering(Optional.empty(), Map.of())).history())
+                .isEqualTo(report.history());
+    }
+}

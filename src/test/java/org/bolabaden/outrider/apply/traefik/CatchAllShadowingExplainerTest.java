@@ -1,0 +1,157 @@
+package org.bolabaden.outrider.apply.traefik;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.render.engine.Renderer;
+import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.PlanInput;
+import org.bolabaden.outrider.plan.Planner;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What is said of a catch-all from the files alone. {@link BesideRoutersTest} asks a real Traefik. */
+class CatchAllShadowingExplainerTest {
+    private static final String CATCH_ALL =
+            "    rest: {service: noop@internal, rule: 'Host(`a-long-name-of-a-node.example.org`) || HostRegexp(`^(.+)$`)', %s}\n";
+    private static final String ROUTERS = "http:\n  routers:\n";
+
+    @TempDir
+    Path directory;
+
+    private String template;
+    private String settings = "";
+    private String site = "";
+    private String rendered;
+
+    @BeforeEach
+    void aCopy() throws Exception {
+        template = Renderer.source("builtin:traefik-http");
+    }
+
+    private List<Cause> beside(String usersFile) throws Exception {
+        Files.writeString(Files.createDirectories(directory.resolve("dynamic")).resolve("own.yaml"), usersFile);
+        Files.writeString(directory.resolve("http.tmpl"), template);
+        Files.writeString(
+                directory.resolve("services.yaml"), "http: {app.example.org: {" + site + "backends: [node2:80]}}");
+        Files.writeString(
+                directory.resolve("watcher.yaml"),
+                "node: node1\nstate_dir: state\ntemplates: [{input: http.tmpl, output: dynamic/ours.yaml}]\n"
+                        + settings);
+        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
+        NodeSettings node = files.settings();
+        Registry registry = files.registry(node);
+        Map<BackendId, BackendVerdict> verdicts = registry.backends().stream()
+                .collect(Collectors.toMap(
+                        Backend::id, _ -> new BackendVerdict(Status.UP, Instant.EPOCH, "test", Optional.empty())));
+        Plan plan = Planner.plan(
+                        1,
+                        PlanInput.judged(registry, LoadBalancingSettings.DEFAULT, verdicts, Map.of(), Drains.NONE, Instant.EPOCH))
+                .plan();
+        LiveRouterPlanner traefik = LiveRouterPlanner.asked(node);
+        Template only = node.templates().getFirst();
+        rendered = new Renderer()
+                .render(
+                        only.input(),
+                        TemplateModelBuilder.of(node, "1", plan, traefik).apply(only));
+        Files.writeString(only.output(), rendered);
+        return traefik.catchAlls(node, registry.services().values());
+    }
+
+    private static void assertTaken(List<Cause> causes, String remedy) {
+        assertThat(causes).singleElement().satisfies(cause -> {
+            assertThat(cause.down()).containsExactly("app.example.org");
+            assertThat(cause.next()).contains("'priority: 1'", remedy);
+        });
+    }
+
+    @Test
+    void anEditedCopyIsLiftedLikeTheBuiltInTemplate() throws Exception {
+        template = "# mine\n" + template.replace("attempts: 8", "attempts: 3");
+
+        assertThat(beside(ROUTERS + CATCH_ALL.formatted("priority: 0"))).isEmpty();
+        assertThat(rendered).contains("priority: 66");
+    }
+
+    @Test
+    void aPriorityThatTheUserChoseIsKeptAndNamed() throws Exception {
+        assertTaken(beside(ROUTERS + CATCH_ALL.formatted("priority: 100")), "own.yaml:3");
+    }
+
+    @Test
+    void aSiteIsNotLiftedPastAnotherRouter() throws Exception {
+        String login =
+                "    admin: {rule: 'PathPrefix(`/admin`)', priority: 50, service: a, middlewares: [auth], tls: {}}\n";
+
+        assertTaken(beside(ROUTERS + login + CATCH_ALL.formatted("priority: 0")), "own.yaml:4");
+    }
+
+    @Test
+    void aWildcardIsNotLifted() throws Exception {
+        site = "aliases: ['*.app.example.org'], ";
+
+        assertTaken(beside(ROUTERS + CATCH_ALL.formatted("priority: 0")), "own.yaml:3");
+    }
+
+    @Test
+    void aRedirectionAtOneEntryPointKeepsItsPlace() throws Exception {
+        assertThat(beside(ROUTERS + CATCH_ALL.formatted("entryPoints: [web], middlewares: [https]")
+                        + "  middlewares: {https: {redirectScheme: {scheme: https}}}"))
+                .isEmpty();
+        assertThat(rendered).doesNotContain("priority");
+    }
+
+    @Test
+    void aSiteIsNotLiftedWhereUnseenLabelsMayServe() throws Exception {
+        settings = "traefik: {https_entrypoint: websecure}";
+
+        assertThat(beside(ROUTERS + CATCH_ALL.formatted("priority: 0")))
+                .singleElement()
+                .extracting(Cause::title)
+                .asString()
+                .contains("may take");
+        assertThat(rendered).doesNotContain("priority");
+    }
+
+    @Test
+    void aCatchAllThatWasPastedIntoACopyIsNamedThere() throws Exception {
+        template = template.replace(
+                ROUTERS, ROUTERS + CATCH_ALL.formatted("priority: 0").replace("{", "{ "));
+
+        assertTaken(beside(""), "http.tmpl:");
+    }
+
+    @Test
+    void theUsersOwnTemplateIsJudgedByWhatItRenders() throws Exception {
+        template = ROUTERS + "{#for s in http}\n    app: { rule: 'Host(`{s.name}`)', service: a }\n{/for}";
+
+        assertTaken(beside(ROUTERS + CATCH_ALL.formatted("priority: 0")), "own.yaml:3");
+        assertThat(beside(ROUTERS + CATCH_ALL.formatted("priority: 1"))).isEmpty();
+    }
+
+    @Test
+    void aTemplateWithoutARouterForTheSiteIsNamedToo() throws Exception {
+        template = ROUTERS + CATCH_ALL.formatted("priority: 0").replace("{", "{ ");
+
+        assertTaken(beside(""), "defines no router for app.example.org");
+    }
+}

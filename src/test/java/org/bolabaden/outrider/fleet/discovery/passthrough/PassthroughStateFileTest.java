@@ -1,0 +1,38 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.released.StoredFiles;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Leases are written as the releases wrote them. */
+class PassthroughStateFileTest {
+    @TempDir
+    Path scratch;
+
+    @Test
+    void leasesAreWrittenBackUnchanged() throws Exception {
+        StoredFiles.assertReleasedAreWrittenBack(
+                "passed.json",
+                scratch,
+                (from, to) ->
+                        PassthroughStateFile.in(to).write(PassthroughStateFile.in(from).read()));
+    }
+
+    @Test
+    void anInvalidLeaseIsLeftOutAndTheOthersStay() throws IOException {
+        Files.writeString(PassthroughStateFile.in(scratch).path(), """
+                {"granted": [{"host": "a`)", "port": 443, "node": "alder"}, {"host": "a.test", "node": "alder"},
+                  {"host": "a.test", "port": 443, "node": "a b"}, {"host": "a.test", "port": {}, "node": "alder"},
+                  {"host": "b.test", "port": 443, "node": "alder", "id": 7, "depth": 9}]}
+                """);
+
+        assertThat(PassthroughStateFile.in(scratch).read().leases().granted())
+                .containsExactly(new SniForwardingLease(new SniName("b.test", 443), new NodeName("alder"), 7, 2));
+    }
+}

@@ -1,0 +1,71 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.STORE;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.traefik;
+
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Standing;
+import org.junit.jupiter.api.Test;
+
+/** What a TCP rule asks besides the server name goes into the claim, so that the other nodes pass on the same connections. */
+class TcpRuleExtraMatchersTest {
+    private static SniClaim claimOf(String... rules) {
+        NodeTraefik owner = traefik();
+        for (int i = 0; i < rules.length; i++) {
+            owner.tcp("store" + i, "rule: '" + rules[i] + "'");
+        }
+        return owner.names().claims().stream()
+                .filter(claim -> claim.name().equals(STORE))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void aClaimCarriesTheClientAddressesAndProtocolsOfItsRule() {
+        SniClaim claim = claimOf("ClientIP(`192.0.2.0/24`) && HostSNI(`store.example.org`) && ALPN(`h2`)");
+
+        assertThat(claim.standing()).isEqualTo(Standing.SERVING);
+        assertThat(claim.condition()).isEqualTo("ClientIP(`192.0.2.0/24`) && ALPN(`h2`)");
+    }
+
+    @Test
+    void theConditionOfAnotherNameInTheSameRuleIsLeftOut() {
+        SniClaim claim = claimOf(
+                "(HostSNI(`store.example.org`) && ALPN(`h2`)) || (HostSNI(`mail.example.org`) && ALPN(`imap`))");
+
+        assertThat(claim.condition()).isEqualTo("ALPN(`h2`)");
+    }
+
+    @Test
+    void theConditionsOfSeveralRoutersAreAlternativesForThatNameAlone() {
+        SniClaim claim = claimOf(
+                "HostSNI(`store.example.org`) && ClientIP(`192.0.2.0/24`)",
+                "HostSNI(`store.example.org`) && ALPN(`h2`)");
+
+        assertThat(claim.rule())
+                .isEqualTo("HostSNI(`store.example.org`) && ((ALPN(`h2`)) || (ClientIP(`192.0.2.0/24`)))");
+    }
+
+    @Test
+    void aRouterWithoutAConditionMakesTheNameEnough() {
+        SniClaim claim = claimOf("HostSNI(`store.example.org`) && ALPN(`h2`)", "HostSNI(`store.example.org`)");
+
+        assertThat(claim.standing()).isEqualTo(Standing.SERVING);
+        assertThat(claim.condition()).isEmpty();
+    }
+
+    @Test
+    void aConditionThatMustNotGoIntoAnotherNodesFileKeepsTheNameAtHome() {
+        LocalSniClaims names = traefik()
+                .tcp("store", "rule: 'HostSNI(`store.example.org`) && ALPN(`{{ .Key }}`)'")
+                .names();
+
+        assertThat(names.claims())
+                .extracting(SniClaim::standing, SniClaim::condition)
+                .containsExactly(tuple(Standing.KEPT, ""));
+        assertThat(names.kept())
+                .singleElement()
+                .matches(router -> router.reason().contains("cannot use its rule"));
+    }
+}

@@ -1,0 +1,40 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.junit.jupiter.api.Test;
+
+class HealthCheckRateLimitTest {
+    private static final NodeName HERE = new NodeName("node1");
+
+    private static NodeRouteAdvertisement offers(String address, int from, int to) {
+        return Offers.at(
+                address,
+                IntStream.range(from, to)
+                        .mapToObj(number -> Offers.route("app" + number + ".example.org"))
+                        .toArray(AdvertisedRoute[]::new));
+    }
+
+    @Test
+    void manyNamesOnOneNodeEachTakeNoChecksFromTwins() {
+        List<SharedRoute> routes = Offers.shared(
+                Map.of(HERE, offers("10.8.0.1", 0, 11), new NodeName("node2"), offers("10.8.0.2", 10, 111)),
+                Instant.EPOCH);
+
+        assertThat(HealthCheckRateLimit.of(routes, DiscoveryRules.ALL, HERE).least())
+                .containsEntry(new ServiceName("app0.example.org"), Duration.ofSeconds(2))
+                .containsEntry(new ServiceName("app10.example.org"), Duration.ofMillis(40))
+                .containsEntry(new ServiceName("app11.example.org"), Duration.ofSeconds(50));
+    }
+}
