@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.peers.HealthCheckSharingStage;
-import org.bolabaden.outrider.fleet.watch.RedundantCheckFilter;
+import org.bolabaden.outrider.fleet.containerhealth.RedundantCheckFilter;
 import org.bolabaden.outrider.health.followed.FallThresholdGuards;
 import org.bolabaden.outrider.health.followed.FollowedServerCheckFilter;
 import org.bolabaden.outrider.health.followed.HaproxyServerReport;

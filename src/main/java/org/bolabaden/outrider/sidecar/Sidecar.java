@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.report.api.ApiHttpServer;
-import org.bolabaden.outrider.report.api.agent.AgentCheckServer;
+import org.bolabaden.outrider.report.api.agentcheck.AgentCheckServer;
 import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.support.observe.LibraryLogEventBridge;
 import org.bolabaden.outrider.support.systemd.SdNotifySender;

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.apply.haproxy.follow.HaproxyDiscoveryStage;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxyBackendDiscovery;
 import org.bolabaden.outrider.apply.haproxy.sync.OutriderUpgradeDetector;
 import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
-import org.bolabaden.outrider.config.distribution.editions.RegistryReplicationStage;
+import org.bolabaden.outrider.config.distribution.replication.RegistryReplicationStage;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshotFile;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshotFile;
 import org.bolabaden.outrider.fleet.gone.GoneServicesFile;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.PeerReportsFile;

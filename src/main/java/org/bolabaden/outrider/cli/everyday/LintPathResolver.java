@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.ConfigFileKind;
-import org.bolabaden.outrider.config.registry.load.advice.SecretPaths;
+import org.bolabaden.outrider.config.registry.load.warnings.SecretPaths;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 

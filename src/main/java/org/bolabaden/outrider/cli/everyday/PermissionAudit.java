@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.load.advice.InsecureAccessWarnings;
+import org.bolabaden.outrider.config.registry.load.warnings.InsecureAccessWarnings;
 import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;

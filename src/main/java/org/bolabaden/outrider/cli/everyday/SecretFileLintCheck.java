@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.load.advice.SecretPaths;
+import org.bolabaden.outrider.config.registry.load.warnings.SecretPaths;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.secret.SecretFile;
 import org.bolabaden.outrider.support.secret.SecretWarnings;

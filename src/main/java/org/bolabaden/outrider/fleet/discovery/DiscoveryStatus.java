@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
-import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.services.UnforwardablePeerRoute;
 
 /**

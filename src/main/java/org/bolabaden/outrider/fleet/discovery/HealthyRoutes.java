@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 
 /**
  * The routes that this node reports to its peers as healthy: their containers are healthy, and its Traefik leads to them. A peer checks a

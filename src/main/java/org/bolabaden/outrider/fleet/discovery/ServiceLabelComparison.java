@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 
 /**
  * An HTTP service of services.yaml, compared with the labels that have its host names. The file decides, but labels may

@@ -8,8 +8,8 @@ import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
-import org.bolabaden.outrider.fleet.discovery.own.MultiHopTraefikSettings;
-import org.bolabaden.outrider.fleet.discovery.own.NodePublicEntryPoints;
+import org.bolabaden.outrider.fleet.discovery.localroutes.MultiHopTraefikSettings;
+import org.bolabaden.outrider.fleet.discovery.localroutes.NodePublicEntryPoints;
 import org.bolabaden.outrider.fleet.traefik.UserDynamicFile;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 

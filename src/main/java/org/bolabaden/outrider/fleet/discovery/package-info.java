@@ -6,7 +6,7 @@
  * never starts or stops a container, takes nothing back when an answer fails, and never passes a route on by a hop on
  * which a stranger could pass its guard.
  *
- * <p>The packages below go from the owner to the visitor's node: {@code own} sorts this node's routers, {@code offers}
+ * <p>The packages below go from the owner to the visitor's node: {@code localroutes} sorts this node's routers, {@code advertised}
  * is what the nodes tell each other, {@code hops} chooses how each owner is reached, and {@code services} makes the
  * services. {@code passthrough} does the same for connections that are passed on unopened.
  */

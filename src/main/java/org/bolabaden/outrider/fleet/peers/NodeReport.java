@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.gone.GoneServicesReport;
 import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;

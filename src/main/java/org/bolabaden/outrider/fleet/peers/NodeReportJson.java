@@ -24,7 +24,7 @@ import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventoryJson;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisementJson;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisementJson;
 import org.bolabaden.outrider.fleet.docker.ReplicaContainerInfo;
 import org.bolabaden.outrider.fleet.docker.services.PublishedServicesJson;
 import org.bolabaden.outrider.fleet.gone.GoneServicesReport;

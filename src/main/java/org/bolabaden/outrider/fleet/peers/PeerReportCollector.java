@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Peers;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.peers.proof.PeerToken;
+import org.bolabaden.outrider.fleet.peers.auth.PeerToken;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.jspecify.annotations.Nullable;
 

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.peers.proof.PeerToken;
+import org.bolabaden.outrider.fleet.peers.auth.PeerToken;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.health.drain.PeerDrainSupplier;

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.fleet.discovery.LocalAdvertisedRoutes;
 import org.bolabaden.outrider.fleet.discovery.PassthroughInputAdapter;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAddressTransitions;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelayStatus;
 import org.bolabaden.outrider.fleet.discovery.hops.StalledNodeMoveCauses;
 import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
-import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
 import org.bolabaden.outrider.fleet.discovery.services.UnrequestedLoadBalancingNotices;

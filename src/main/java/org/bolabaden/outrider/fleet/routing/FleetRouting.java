@@ -14,7 +14,7 @@ import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAddressTransitions;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
 import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
-import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.services.UnrequestedLoadBalancingNotices;

@@ -6,7 +6,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
-import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshotFile;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshotFile;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.fleet.discovery.HealthyRoutes;
 import org.bolabaden.outrider.fleet.discovery.hops.PeerConnectivityMonitor;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeLivenessProbeTarget;
 import org.bolabaden.outrider.fleet.discovery.hops.PeerReachability;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;

@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.health.probe;
 
-import org.bolabaden.outrider.health.budget.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 
 /** The budget to which a check is charged, and how long the check may wait for its turn. */
 public record CheckThrottlePolicy(TraefikProbeRateLimiter budget, Urgency urgency) {

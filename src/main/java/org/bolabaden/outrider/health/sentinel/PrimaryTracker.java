@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.answers.MinReplicas;
+import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.decision.LastPrimaryDecision;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.PeerAdmission;
 import org.bolabaden.outrider.fleet.peers.PeerReportCollector;
-import org.bolabaden.outrider.fleet.peers.proof.AuthenticationInfoHeader;
+import org.bolabaden.outrider.fleet.peers.auth.AuthenticationInfoHeader;
 import org.bolabaden.outrider.report.api.access.PeerAuthentication;
 import org.bolabaden.outrider.report.api.json.PeerJson;
 import org.bolabaden.outrider.report.stages.QueryableStages;

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.traefik.RouterStatusCounts;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.health.budget.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.health.outliers.SiteWideErrorRate;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.report.traffic.HealthCheckCounter;

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.health.budget.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Backoff;
 

@@ -2,8 +2,8 @@ package org.bolabaden.outrider.report.verdict;
 
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.health.budget.RecentTraefikLatency;
-import org.bolabaden.outrider.health.budget.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.health.ratelimit.RecentTraefikLatency;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.health.probe.FailureReason;
 
 /** Recognises health checks that failed for a reason outside the checked backend. */

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.endtoend.rig.NodeOutrider;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
-import org.bolabaden.outrider.fleet.peers.proof.EncryptedKeyExchange;
+import org.bolabaden.outrider.fleet.peers.auth.EncryptedKeyExchange;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.offers.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.ADMIN;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.API;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.SHOP;
@@ -17,10 +17,10 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
 import org.junit.jupiter.api.Test;

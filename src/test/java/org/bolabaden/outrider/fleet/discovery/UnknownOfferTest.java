@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.offers.Offers.at;
-import static org.bolabaden.outrider.fleet.discovery.offers.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.route;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,9 +12,9 @@ import java.util.Map;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
-import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisementJson;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisementJson;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;

@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.offers.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.offers.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.offers.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.OTHER;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.fleet.gone.GoneServicesFile;

@@ -7,8 +7,8 @@ import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.SE
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.health.sentinel.answers.PrimaryServerInfo;
-import org.bolabaden.outrider.health.sentinel.answers.ServerInfo;
+import org.bolabaden.outrider.health.sentinel.replies.PrimaryServerInfo;
+import org.bolabaden.outrider.health.sentinel.replies.ServerInfo;
 import org.bolabaden.outrider.health.sentinel.decision.FailoverFixture;
 import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.Test;

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.api.access.SameOriginCheck;
-import org.bolabaden.outrider.report.api.agent.AgentCheckReply;
+import org.bolabaden.outrider.report.api.agentcheck.AgentCheckReply;
 
 /** What comes in at the HTTP interface and at the agent-check, by anybody who reaches them. */
 public final class HostileRequests {

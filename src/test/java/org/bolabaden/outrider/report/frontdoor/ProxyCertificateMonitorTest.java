@@ -29,7 +29,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
-import org.bolabaden.outrider.health.budget.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
 import org.bolabaden.outrider.health.probe.ProbeResultDetails;

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.certificates.TestAuthority;
-import org.bolabaden.outrider.health.budget.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.report.frontdoor.TlsHandshakeProber.Target;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.BeforeAll;

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.simulation.routing;
 import java.nio.file.Path;
 import java.util.Random;
 import org.bolabaden.outrider.apply.traefik.SimulatedTraefikBeside;
-import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStateFile;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SimulatedLeaseFile;

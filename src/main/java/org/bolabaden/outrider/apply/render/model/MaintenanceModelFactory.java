@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRouteValidator;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouteValidator;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;

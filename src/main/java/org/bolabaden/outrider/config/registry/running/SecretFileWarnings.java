@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.config.registry.load.advice.SecretPaths;
+import org.bolabaden.outrider.config.registry.load.warnings.SecretPaths;
 import org.bolabaden.outrider.support.files.OwnerOnlyPermissions;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;

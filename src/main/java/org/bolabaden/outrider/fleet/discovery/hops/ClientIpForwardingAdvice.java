@@ -5,13 +5,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.offers.HeaderForwardingRequirements;
-import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.TraefikForwardingSettings;
-import org.bolabaden.outrider.fleet.discovery.own.HeaderForwardingPolicy;
-import org.bolabaden.outrider.fleet.discovery.own.MultiHopTraefikSettings;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.localroutes.HeaderForwardingPolicy;
+import org.bolabaden.outrider.fleet.discovery.localroutes.MultiHopTraefikSettings;
 
 /**
  * Explains what the hop by headers changes for this node's own containers, and what keeps this node from using the

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.TraefikReachability;
-import org.bolabaden.outrider.fleet.discovery.links.TraefikReachabilityListener;
-import org.bolabaden.outrider.fleet.discovery.links.TraefikReachabilityMonitor;
+import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachability;
+import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityListener;
+import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**

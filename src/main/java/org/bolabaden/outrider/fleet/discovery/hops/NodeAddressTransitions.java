@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 
 /**

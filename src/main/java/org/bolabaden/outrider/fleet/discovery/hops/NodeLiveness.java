@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.discovery.hops;
 
 import java.time.Duration;
 import java.time.Instant;
-import org.bolabaden.outrider.fleet.discovery.links.ConnectOutcome;
+import org.bolabaden.outrider.fleet.discovery.connectivity.ConnectOutcome;
 
 /**
  * What the connections to a node have shown since its Outrider fell silent. Immutable and pure.

@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.TraefikForwardingSettings;
-import org.bolabaden.outrider.fleet.discovery.own.MultiHopTraefikSettings;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.localroutes.MultiHopTraefikSettings;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.ActiveReplicaChoice;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProber;
+import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 

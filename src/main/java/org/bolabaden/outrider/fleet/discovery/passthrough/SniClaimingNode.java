@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 import java.util.Comparator;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProber;
+import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
 
 /** Another node that has routers for a name. */
 record SniClaimingNode(NodeName node, PassthroughPeers.Peer peer, SniClaim claim) {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.fleet.discovery.own.LocalRouteContainer;
+import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
 
 /**
  * A node's copy of a discovered route.

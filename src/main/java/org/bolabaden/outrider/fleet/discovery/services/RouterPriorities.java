@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRouteValidator;
-import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouteValidator;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
 import org.bolabaden.outrider.fleet.discovery.services.CompetingRouter.Kind;
 
 /**

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 
 /**
  * A route as all nodes serve it, merged from the equal offers of its owners.

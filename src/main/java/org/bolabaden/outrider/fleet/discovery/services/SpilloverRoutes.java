@@ -12,9 +12,9 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.LoopbackProxyHop;
-import org.bolabaden.outrider.fleet.discovery.offers.HeaderForwardingRequirements;
-import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.own.LocalRouteContainer;
+import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
 
 /**
  * Finds the routes whose copy on this node may share its visitors while it is busy. Pure.

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.HostNameClaimAge;
+import org.bolabaden.outrider.fleet.discovery.advertised.HostNameClaimAge;
 import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
 
 /**

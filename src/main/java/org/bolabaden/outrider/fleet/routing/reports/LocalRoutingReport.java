@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.routing.reports;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.gone.GoneServicesReport;
 import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
 import org.bolabaden.outrider.fleet.gone.GoneServicesFile;
 import org.bolabaden.outrider.fleet.gone.MissingServiceNotice;

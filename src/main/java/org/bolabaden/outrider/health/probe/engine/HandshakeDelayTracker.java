@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.health.probe.engine;
 
-import org.bolabaden.outrider.health.budget.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.jspecify.annotations.Nullable;
 
 /**

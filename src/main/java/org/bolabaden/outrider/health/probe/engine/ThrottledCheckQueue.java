@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
-import org.bolabaden.outrider.health.budget.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.health.probe.CheckThrottlePolicy.Urgency;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.health.probe.engine;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.health.budget.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.health.probe.CheckThrottlePolicy;
 
 /** Keeps a {@link ThrottledCheckQueue} for each edge that has checks waiting or under way. Confined to the loop's thread. */

@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.health.sentinel.decision;
 
-import org.bolabaden.outrider.health.sentinel.answers.Epoch;
+import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** The outcome of deciding on a service's primary. Each outcome gives its reason in one line for operators. */

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.bolabaden.outrider.health.sentinel.answers.Epoch;
-import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
-import org.bolabaden.outrider.health.sentinel.answers.SentinelEvent;
+import org.bolabaden.outrider.health.sentinel.replies.Epoch;
+import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.decision.Failover.Kind;
 import org.bolabaden.outrider.support.names.Endpoint;
 

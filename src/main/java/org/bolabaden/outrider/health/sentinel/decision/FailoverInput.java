@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.health.sentinel.answers.Epoch;
-import org.bolabaden.outrider.health.sentinel.answers.MasterView;
-import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
-import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
+import org.bolabaden.outrider.health.sentinel.replies.Epoch;
+import org.bolabaden.outrider.health.sentinel.replies.MasterView;
+import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**

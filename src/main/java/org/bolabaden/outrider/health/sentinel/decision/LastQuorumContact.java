@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
-import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 
 /**
  * When this node last heard so many Sentinels that the rest could not elect a primary without them. Of three Sentinels

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.health.sentinel.answers.Epoch;
+import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 
 /** The one backend of a service that may get its sessions, or the reason why there is none. */
 public sealed interface Primary {

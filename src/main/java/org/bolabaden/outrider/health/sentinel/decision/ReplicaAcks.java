@@ -3,7 +3,7 @@ package org.bolabaden.outrider.health.sentinel.decision;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
+import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 
 /**
  * Tells from a primary's answers to {@code ROLE} for how long no replica has acknowledged its writes. Replicas

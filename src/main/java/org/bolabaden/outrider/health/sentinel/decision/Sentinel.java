@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.health.sentinel.answers.Epoch;
-import org.bolabaden.outrider.health.sentinel.answers.MasterView;
-import org.bolabaden.outrider.health.sentinel.answers.SentinelEvent;
-import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
+import org.bolabaden.outrider.health.sentinel.replies.Epoch;
+import org.bolabaden.outrider.health.sentinel.replies.MasterView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**

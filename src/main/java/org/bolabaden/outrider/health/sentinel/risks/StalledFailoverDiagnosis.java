@@ -8,9 +8,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.health.sentinel.answers.MasterView;
-import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
-import org.bolabaden.outrider.health.sentinel.answers.SentinelReplicaView;
+import org.bolabaden.outrider.health.sentinel.replies.MasterView;
+import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelReplicaView;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelReadinessInfo;
 import org.bolabaden.outrider.support.names.Endpoint;
 

@@ -12,11 +12,11 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.CallingPeerInfo;
 import org.bolabaden.outrider.fleet.peers.PeerAdmission;
-import org.bolabaden.outrider.fleet.peers.proof.AuthenticationInfoHeader;
-import org.bolabaden.outrider.fleet.peers.proof.Nonces;
-import org.bolabaden.outrider.fleet.peers.proof.PeerHmacKey;
-import org.bolabaden.outrider.fleet.peers.proof.PeerRequestNonces;
-import org.bolabaden.outrider.fleet.peers.proof.PeerToken;
+import org.bolabaden.outrider.fleet.peers.auth.AuthenticationInfoHeader;
+import org.bolabaden.outrider.fleet.peers.auth.Nonces;
+import org.bolabaden.outrider.fleet.peers.auth.PeerHmacKey;
+import org.bolabaden.outrider.fleet.peers.auth.PeerRequestNonces;
+import org.bolabaden.outrider.fleet.peers.auth.PeerToken;
 import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
 import org.bolabaden.outrider.report.stages.QueryableStages;
 

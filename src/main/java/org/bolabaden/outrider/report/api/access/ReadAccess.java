@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
-import org.bolabaden.outrider.fleet.peers.proof.EncryptedKeyExchange;
+import org.bolabaden.outrider.fleet.peers.auth.EncryptedKeyExchange;
 import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
 import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.support.time.Deadline;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
-import org.bolabaden.outrider.fleet.peers.proof.PeerHmacKey;
+import org.bolabaden.outrider.fleet.peers.auth.PeerHmacKey;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.process.BootId;
 

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.GeneratedRegistries;
 import org.bolabaden.outrider.config.registry.load.RegistryLoader.Origin;
-import org.bolabaden.outrider.config.registry.load.advice.ConfigurationWarnings;
+import org.bolabaden.outrider.config.registry.load.warnings.ConfigurationWarnings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.fuzz.Checks;

@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.fleet.discovery.hops;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.offers.Offers.at;
-import static org.bolabaden.outrider.fleet.discovery.offers.Offers.entryPoint;
-import static org.bolabaden.outrider.fleet.discovery.offers.Offers.route;
-import static org.bolabaden.outrider.fleet.discovery.offers.Offers.telling;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.entryPoint;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.telling;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,14 +20,14 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
-import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
-import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.offers.HeaderForwardingRequirements;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.discovery.offers.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;

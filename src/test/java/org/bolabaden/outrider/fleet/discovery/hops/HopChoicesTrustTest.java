@@ -6,8 +6,8 @@ import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.believ
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.https;
 
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.discovery.offers.HeaderForwardingRequirements;
-import org.bolabaden.outrider.fleet.discovery.offers.HeaderForwardingRequirements.Level;
+import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements.Level;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

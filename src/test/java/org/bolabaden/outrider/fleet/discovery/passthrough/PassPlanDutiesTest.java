@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProber;
+import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Standing;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.support.names.Endpoint;

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProber;
+import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProber;
+import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Kind;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Standing;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;

@@ -1,16 +1,16 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.own.JudgedTraefik.HOST;
+import static org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik.HOST;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.discovery.offers.RouteJson;
-import org.bolabaden.outrider.fleet.discovery.own.JudgedTraefik;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.advertised.RouteJson;
+import org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

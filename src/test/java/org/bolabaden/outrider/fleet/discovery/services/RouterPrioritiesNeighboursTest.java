@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.offers.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.offers.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.ADMIN;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.API;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.SHOP;
@@ -22,10 +22,10 @@ import java.util.OptionalInt;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.junit.jupiter.api.Test;

@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.offers.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.offers.Offers.at;
-import static org.bolabaden.outrider.fleet.discovery.offers.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.route;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,9 +18,9 @@ import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.junit.jupiter.api.Test;
 

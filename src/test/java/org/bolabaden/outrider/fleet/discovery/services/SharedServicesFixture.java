@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
-import static org.bolabaden.outrider.fleet.discovery.offers.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.offers.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.offers.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.OTHER;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -24,15 +24,15 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
-import org.bolabaden.outrider.fleet.discovery.links.HopProbeSnapshot;
-import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
-import org.bolabaden.outrider.fleet.discovery.offers.HeaderForwardingRequirements;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeRouteAdvertisement.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.offers.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.discovery.offers.TraefikForwardingSettings;
-import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
+import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughJson;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;

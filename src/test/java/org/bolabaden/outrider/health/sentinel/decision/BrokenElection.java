@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import org.bolabaden.outrider.health.sentinel.answers.Epoch;
-import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
-import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
+import org.bolabaden.outrider.health.sentinel.replies.Epoch;
+import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Elections that each lack one rule: the model must catch every one. */

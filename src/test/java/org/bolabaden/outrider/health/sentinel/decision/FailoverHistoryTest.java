@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.health.sentinel.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.health.sentinel.answers.MasterView.Flag.SUBJECTIVELY_DOWN;
+import static org.bolabaden.outrider.health.sentinel.replies.MasterView.Flag.SUBJECTIVELY_DOWN;
 import static org.bolabaden.outrider.health.sentinel.decision.Failover.Kind.ABANDONED;
 import static org.bolabaden.outrider.health.sentinel.decision.Failover.Kind.APPLIED;
 import static org.bolabaden.outrider.health.sentinel.decision.Failover.Kind.CONFIRMED;
@@ -14,8 +14,8 @@ import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.NE
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.OLD;
 
 import java.util.List;
-import org.bolabaden.outrider.health.sentinel.answers.Epoch;
-import org.bolabaden.outrider.health.sentinel.answers.SentinelEvent;
+import org.bolabaden.outrider.health.sentinel.replies.Epoch;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.junit.jupiter.api.Test;
 
 class FailoverHistoryTest {

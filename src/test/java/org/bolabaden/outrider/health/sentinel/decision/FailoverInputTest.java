@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.health.sentinel.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.health.sentinel.answers.MasterView.Flag.SUBJECTIVELY_DOWN;
+import static org.bolabaden.outrider.health.sentinel.replies.MasterView.Flag.SUBJECTIVELY_DOWN;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.NEW;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.OLD;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.START;
@@ -13,10 +13,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.health.sentinel.answers.Epoch;
-import org.bolabaden.outrider.health.sentinel.answers.MasterView;
-import org.bolabaden.outrider.health.sentinel.answers.SentinelEvent;
-import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
+import org.bolabaden.outrider.health.sentinel.replies.Epoch;
+import org.bolabaden.outrider.health.sentinel.replies.MasterView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.health.sentinel.decision.FailoverInput.Named;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;

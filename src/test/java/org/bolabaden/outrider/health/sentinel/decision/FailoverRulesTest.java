@@ -1,18 +1,18 @@
 package org.bolabaden.outrider.health.sentinel.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.health.sentinel.answers.MasterView.Flag.FAILOVER_IN_PROGRESS;
-import static org.bolabaden.outrider.health.sentinel.answers.MasterView.Flag.OBJECTIVELY_DOWN;
-import static org.bolabaden.outrider.health.sentinel.answers.MasterView.Flag.SUBJECTIVELY_DOWN;
+import static org.bolabaden.outrider.health.sentinel.replies.MasterView.Flag.FAILOVER_IN_PROGRESS;
+import static org.bolabaden.outrider.health.sentinel.replies.MasterView.Flag.OBJECTIVELY_DOWN;
+import static org.bolabaden.outrider.health.sentinel.replies.MasterView.Flag.SUBJECTIVELY_DOWN;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.MASTER;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.NEW;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.OLD;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.OTHER;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.STRANGER;
 
-import org.bolabaden.outrider.health.sentinel.answers.Epoch;
-import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
-import org.bolabaden.outrider.health.sentinel.answers.SentinelEvent;
+import org.bolabaden.outrider.health.sentinel.replies.Epoch;
+import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -1,14 +1,14 @@
 package org.bolabaden.outrider.health.sentinel.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.health.sentinel.answers.MasterView.Flag.SUBJECTIVELY_DOWN;
+import static org.bolabaden.outrider.health.sentinel.replies.MasterView.Flag.SUBJECTIVELY_DOWN;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.NEW;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.OLD;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.OTHER;
 
 import java.util.Map;
-import org.bolabaden.outrider.health.sentinel.answers.SentinelEvent;
-import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.junit.jupiter.api.Test;
 
 /** A sentinel that lies, lags, does not trust itself, or sees the world otherwise. */

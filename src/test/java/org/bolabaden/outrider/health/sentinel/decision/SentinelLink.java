@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.health.sentinel.decision;
 
 import java.util.Optional;
-import org.bolabaden.outrider.health.sentinel.answers.SentinelEvent;
-import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** An Outrider's connections to one address of a sentinel: one for questions, one for events. */

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.health.sentinel.decision;
 
 import java.util.Random;
-import org.bolabaden.outrider.health.sentinel.answers.Epoch;
-import org.bolabaden.outrider.health.sentinel.answers.SentinelEvent;
+import org.bolabaden.outrider.health.sentinel.replies.Epoch;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 
 /** A sentinel with one master, after sentinel.c of Redis 7.0: its votes, its failovers, and its configuration. */
 final class SimulatedSentinel {

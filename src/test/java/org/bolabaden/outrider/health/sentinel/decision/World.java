@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.health.sentinel.answers.SentinelEvent;
-import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** The sentinels and the Redis of one run, and the wires between them. Nodes are numbered: sentinels, Redis, Outriders. */

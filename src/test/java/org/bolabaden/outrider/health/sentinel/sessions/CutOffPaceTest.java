@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
+import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.decision.FailoverFixture;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
 import org.bolabaden.outrider.support.names.Endpoint;

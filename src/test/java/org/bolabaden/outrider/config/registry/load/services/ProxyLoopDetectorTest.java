@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
-import org.bolabaden.outrider.config.registry.load.advice.ConfigurationWarnings;
+import org.bolabaden.outrider.config.registry.load.warnings.ConfigurationWarnings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.junit.jupiter.api.Test;

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
-import org.bolabaden.outrider.config.registry.load.advice.ConfigurationWarnings;
+import org.bolabaden.outrider.config.registry.load.warnings.ConfigurationWarnings;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.AddressSource;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;

@@ -1,0 +1,123 @@
+package org.bolabaden.outrider.cli.checktraefik;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
+
+/** What one Traefik lacks to be a node's, and how Outrider has to be set up beside it. */
+public final class TraefikRequirements {
+    private static final int OLDEST = 3;
+    // The oldest Traefik that can use HTTP-01 in a fleet. Older ones accept allowACMEByPass, but answer the ACME
+    // challenges meant for other nodes themselves.
+    private static final TraefikVersion SHARES_CHALLENGES = new TraefikVersion(3, 6, 10);
+
+    private final RequiredTraefikChanges lacks = new RequiredTraefikChanges();
+    private final TraefikContainer traefik;
+    private final StaticConfiguration settings;
+    private final Optional<TraefikVersion> version;
+    private final String address;
+    private final FileProviderDirectory directory;
+    private final PublicEntryPoints ports;
+    private final Optional<String> resolver;
+
+    /**
+     * Works out which changes this Traefik needs.
+     *
+     * @param running the version that Traefik's API reports
+     * @param spare the directory on the host for Outrider's files, if Traefik has none there
+     */
+    TraefikRequirements(
+            TraefikContainer traefik,
+            StaticConfiguration settings,
+            Optional<TraefikVersion> running,
+            TrustedProxyAddresses fleet,
+            Path spare)
+            throws TraefikInspectionException {
+        this.traefik = traefik;
+        this.settings = settings;
+        this.version = running.or(traefik::version);
+        this.address = fleet.own();
+        if (version.filter(known -> known.major() < OLDEST).isPresent()) {
+            throw new TraefikInspectionException(traefik + " is Traefik " + version.orElseThrow()
+                    + ", and Outrider needs Traefik 3: upgrade it first");
+        }
+        fleet.checkSubnet(traefik);
+        if (!settings.tree().at("api").exists()) {
+            lacks.settings.add(RequiredTraefikSetting.section("api"));
+        }
+        directory = FileProviderDirectory.find(traefik, settings.tree(), spare, lacks);
+        Map<String, EntryPoint> entryPoints = settings.entryPoints();
+        ports = PublicEntryPoints.find(traefik, entryPoints, address, lacks);
+        ports.ofHops().forEach(entryPoint -> fleet.check(entryPoint, lacks));
+        resolver = AcmeResolverCheck.check(settings.tree(), entryPoints, ports.secure(), lacks);
+        warnOfRelease();
+    }
+
+    private void warnOfRelease() {
+        if (version.isEmpty()) {
+            lacks.warnings.add(
+                    "the image of " + traefik + " does not show Traefik's version; Outrider needs Traefik 3");
+        }
+        if (version.filter(known -> !known.isAtLeast(SHARES_CHALLENGES)).isPresent()
+                && settings.tree().at("certificatesResolvers").items().stream()
+                        .anyMatch(one -> one.at("acme", "httpChallenge").exists())) {
+            lacks.warnings.add("certificates by HTTP-01 need Traefik " + SHARES_CHALLENGES + " or newer in a fleet");
+        }
+    }
+
+    /** Returns true if the running Traefik has everything. */
+    public boolean areMet() {
+        return lacks.isEmpty() && !settings.changed();
+    }
+
+    public Optional<TraefikVersion> version() {
+        return version;
+    }
+
+    public List<String> warnings() {
+        return List.copyOf(lacks.warnings);
+    }
+
+    /** Returns the lines that tell the user what to change in Traefik. */
+    public List<String> text() {
+        return new RequiredTraefikChangesText(traefik, settings, lacks).lines();
+    }
+
+    /** The lines for helm-free-deploy/lib/beside.sh, as KEY=VALUE. A key may repeat, and one without a value is left out. */
+    public List<String> facts() {
+        List<String> facts = new ArrayList<>(List.of(
+                "CONTAINER=" + traefik.name(),
+                "PROJECT=" + traefik.label("com.docker.compose.project"),
+                "COMPOSE_FILES=" + traefik.label(RequiredTraefikChangesText.COMPOSE_FILES),
+                "NETWORK=" + (traefik.isInHostNetwork() ? "host" : "bridge"),
+                "DIRECTORY=" + directory.onHost(),
+                "EDGE=" + ports.edge(address).orElse(""),
+                "HTTPS_ENTRYPOINT=" + named(ports.secure(), ports.port(), "websecure"),
+                "HTTP_ENTRYPOINT="
+                        + named(
+                                ports.plain(),
+                                ports.secure().isPresent() ? PublicEntryPoints.HTTP : ports.port(),
+                                "web"),
+                "CERT_RESOLVER=" + resolver.orElse("")));
+        directory.mounted().forEach((below, source) -> facts.add("MOUNT=" + source + ":" + below));
+        return facts.stream()
+                .filter(fact -> fact.indexOf('=') < fact.length() - 1)
+                .toList();
+    }
+
+    /**
+     * Returns the entry point's name if watcher.yaml must state it, and else empty text. It must if a certificate
+     * resolver is used, or if discovery would guess another entry point.
+     */
+    private String named(Optional<EntryPoint> entryPoint, int port, String usual) {
+        Optional<String> guessed = EntryPoint.forVisitors(port, usual, settings.entryPoints());
+        return entryPoint
+                .map(EntryPoint::name)
+                .filter(name -> resolver.isPresent() || !guessed.equals(Optional.of(name)))
+                .orElse("");
+    }
+}

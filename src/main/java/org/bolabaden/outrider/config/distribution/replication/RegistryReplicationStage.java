@@ -1,0 +1,232 @@
+package org.bolabaden.outrider.config.distribution.replication;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.RegistryVersion;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
+import org.bolabaden.outrider.config.registry.running.RegistryReloadStage;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.support.observe.AlignedTicks;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
+
+/**
+ * Keeps the registry the same on all peers: records each local edit that takes effect as a new version (edition), and
+ * fetches newer versions from peers. Its thread starts once distribution.yaml has {@code method: peers}.
+ */
+public final class RegistryReplicationStage implements Stage {
+    private static final Duration PACE = Duration.ofMillis(500);
+    private static final Duration AFTER_FAULT = Duration.ofSeconds(5);
+    private static final Duration LONGEST_TURN = Duration.ofMinutes(5);
+
+    private final ConfigurationDirectory files;
+    private final RegistryReloadStage registry;
+    private final BooleanSupplier wanted;
+    private final ReplicationPeers peers;
+    private final Consumer<BooleanSupplier> reload;
+    private final EventSink events;
+    private final LocalRegistryReplica replica;
+    private final RegistryVersionFetcher fetcher;
+    private final PeriodicWorker worker;
+    private volatile Optional<String> fault = Optional.empty();
+    private boolean working;
+
+    /**
+     * Creates the stage without contacting any peer.
+     *
+     * @param wanted whether distribution.yaml currently has {@code method: peers}
+     * @param reload runs a task that writes the registry's files while nothing reads them, and then reloads; the task
+     *     returns whether to accept the new registry even if it removes most services
+     */
+    public RegistryReplicationStage(
+            ConfigurationDirectory files,
+            LocalRegistryReplica replica,
+            RegistryReloadStage registry,
+            BooleanSupplier wanted,
+            ReplicationPeers peers,
+            Consumer<BooleanSupplier> reload,
+            EventSink events) {
+        this.files = files;
+        this.registry = registry;
+        this.wanted = wanted;
+        this.peers = peers;
+        this.reload = reload;
+        this.events = events;
+        this.replica = replica;
+        this.fetcher = new RegistryVersionFetcher(replica, peers);
+        this.worker = new PeriodicWorker(
+                "registry-peers",
+                LONGEST_TURN,
+                AFTER_FAULT,
+                Duration.ofSeconds(2),
+                this::turn,
+                bug -> failed(bug.toString()));
+    }
+
+    @Override
+    public void configure(Configuration running) {
+        reconsider();
+    }
+
+    /** Starts or wakes the thread after distribution.yaml may have changed. */
+    public synchronized void reconsider() {
+        if (!working && wanted.getAsBoolean()) {
+            working = true;
+            worker.start();
+        }
+        worker.endRest();
+        worker.wake();
+    }
+
+    /** Returns the edition that this node offers, or empty if the registry is not distributed between peers. */
+    public Optional<RegistryVersion> edition() {
+        return wanted.getAsBoolean() ? replica.edition() : Optional.empty();
+    }
+
+    /** Returns the text of this node's edition, for a peer. This call blocks. */
+    public String textForPeer() throws IOException {
+        return replica.text();
+    }
+
+    /** Returns why this node lacks the fleet's newest edition of the registry, or cannot offer its own to its peers. */
+    public Optional<String> fault() {
+        return fault;
+    }
+
+    /** Does one round of the stage's work, and returns the pause until the next. */
+    Duration turn() throws InterruptedException {
+        try {
+            if (wanted.getAsBoolean()) {
+                finish();
+                noteEdit();
+                fetcher.catchUp(registry.running());
+                finish();
+                noteReaders();
+            }
+            fault = Optional.empty();
+            if (!fetcher.ignoresAny()) {
+                worker.mayRest();
+            }
+            return wanted.getAsBoolean() ? AlignedTicks.pause(PACE) : AFTER_FAULT;
+        } catch (IOException refused) {
+            failed(String.valueOf(refused.getMessage()));
+            return AFTER_FAULT;
+        }
+    }
+
+    /**
+     * Records a local edit of the registry as a new version for the peers, but only if it is in force: not if it has a
+     * mistake, is held back, or was rolled back.
+     */
+    private void noteEdit() throws IOException {
+        Configuration running = registry.running();
+        String version = running.registry().version();
+        if (registry.error().isEmpty()
+                && !replica.edition().map(RegistryVersion::version).equals(Optional.of(version))) {
+            try {
+                LoadedRegistry loaded = files.load(running.settings());
+                if (loaded.registry().version().equals(version)) {
+                    Optional<RegistryVersion> before = replica.edition();
+                    replica.note(loaded, running.settings(), fetcher.passedOver(), registry.isIntended(version));
+                    before.ifPresent(this::reportReturn);
+                }
+            } catch (ConfigurationException editedAgain) {
+                // The files were edited again and now have a mistake. The registry's regular reload reports it.
+            }
+        }
+    }
+
+    /**
+     * Passes a chmod on, but only while the peers have this node's version. A node that is behind, as after its start, would else make its
+     * old files the newest.
+     */
+    private void noteReaders() throws IOException {
+        Optional<RegistryVersion> own = replica.edition();
+        Set<RegistryVersion> offered = peers.editions().entrySet().stream()
+                .filter(offer -> peers.isListed(offer.getKey()))
+                .map(Map.Entry::getValue)
+                .collect(Collectors.toSet());
+        if (own.isPresent() && offered.equals(Set.of(own.get()))) {
+            replica.noteReaders(registry.running().settings());
+        }
+    }
+
+    /** Warns if the present edition has the files of an earlier one, unless a command has made them so. */
+    private void reportReturn(RegistryVersion before) {
+        VersionAncestry lineage = replica.lineage();
+        replica.edition()
+                .filter(now -> !lineage.commanded().equals(Optional.of(now)))
+                .flatMap(now -> lineage.ancestorWith(now.version()))
+                .filter(old -> old.generation() < before.generation())
+                .ifPresent(old -> events.emit(reverted(before, old)));
+    }
+
+    private static Event reverted(RegistryVersion from, RegistryVersion to) {
+        return Event.warn("registry_reverted")
+                .change(from.version(), to.version())
+                .reason("the files are again as they were in version " + to.version()
+                        + ", and the edits since are undone on all nodes;"
+                        + " 'outrider rollback --list' shows what ran before");
+    }
+
+    private void finish() throws IOException {
+        try {
+            if (replica.isUnfinished()) {
+                reload.accept(this::write);
+            }
+        } catch (UncheckedIOException failed) {
+            throw new IOException("a peer's services.yaml cannot be written: " + failed.getCause(), failed);
+        }
+    }
+
+    private boolean write() {
+        try {
+            Optional<RegistryReplaceResult> done =
+                    replica.finish(registry.running().settings());
+            done.filter(one -> !one.from().version().equals(one.to().version())).ifPresent(one -> {
+                events.emit(Event.info("registry_fetched")
+                        .change(one.from().version(), one.to().version())
+                        .reason(one.reason()));
+                reportReturn(one.from());
+            });
+            return done.filter(RegistryReplaceResult::descends).isPresent();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    private void failed(String why) {
+        if (!fault.equals(Optional.of(why))) {
+            events.emit(Event.warn("registry_fetch_failed").reason(why));
+        }
+        fault = Optional.of(why);
+    }
+
+    @Override
+    public void endRest() {
+        worker.endRest();
+    }
+
+    @Override
+    public Stream<ThreadHeartbeat> heartbeats() {
+        return Stream.of(worker.heartbeat());
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+    }
+}

@@ -1,0 +1,108 @@
+package org.bolabaden.outrider.config.distribution.replication;
+
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.RegistryVersion;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+
+/** Fetches the peers' greater editions, and carries out the {@link PeerVersionDecision} for each. It blocks, and is not thread-safe. */
+final class RegistryVersionFetcher {
+    // An unlisted node's edition that was of no use is fetched again after this many rounds.
+    private static final int ROUNDS_IGNORED = 20;
+
+    private final LocalRegistryReplica replica;
+    private final ReplicationPeers peers;
+    private final Map<Map.Entry<NodeName, RegistryVersion>, Integer> ignored = new HashMap<>();
+    private final Set<String> outbid = new HashSet<>();
+    private long passedOver;
+
+    RegistryVersionFetcher(LocalRegistryReplica replica, ReplicationPeers peers) {
+        this.replica = replica;
+        this.peers = peers;
+    }
+
+    /** Returns the greatest generation that was offered and not taken. The next edit exceeds it, so that a correction wins. */
+    long passedOver() {
+        return passedOver;
+    }
+
+    /** Returns true while an edition waits to be fetched again. */
+    boolean ignoresAny() {
+        return !ignored.isEmpty();
+    }
+
+    /**
+     * Tries the greater editions, the greatest first, until one is accepted or outbid.
+     *
+     * @throws IOException if a listed node has a greater edition, and none could be taken
+     */
+    void catchUp(Configuration running) throws IOException, InterruptedException {
+        ignored.replaceAll((_, rounds) -> rounds - 1);
+        ignored.values().removeIf(rounds -> rounds == 0);
+        Optional<IOException> first = Optional.empty();
+        for (Map.Entry<NodeName, RegistryVersion> offer : greater()) {
+            boolean listed = peers.isListed(offer.getKey());
+            try {
+                if ((listed || !ignored.containsKey(offer)) && settle(offer.getKey(), listed, running)) {
+                    return;
+                }
+            } catch (IOException refused) {
+                String why = "services.yaml " + offer.getValue().version() + " of " + offer.getKey() + " is rejected: "
+                        + refused.getMessage();
+                if (listed && first.isEmpty()) {
+                    first = Optional.of(new IOException(why, refused));
+                }
+            }
+            if (!listed) {
+                ignored.putIfAbsent(offer, ROUNDS_IGNORED);
+            }
+        }
+        if (first.isPresent()) {
+            throw first.get();
+        }
+    }
+
+    private List<Map.Entry<NodeName, RegistryVersion>> greater() {
+        return peers.editions().entrySet().stream()
+                .filter(offer ->
+                        replica.edition().filter(offer.getValue()::replaces).isPresent())
+                .map(offer -> Map.entry(offer.getKey(), offer.getValue()))
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                .toList();
+    }
+
+    private boolean settle(NodeName peer, boolean listed, Configuration running)
+            throws IOException, InterruptedException {
+        Optional<LocalRegistryReplica.Offer> tried = replica.tryOut(peers.fetchEdition(peer), running.settings());
+        if (tried.isEmpty()) {
+            return false;
+        }
+        LocalRegistryReplica.Offer offer = tried.get();
+        RegistryVersion edition = offer.files().edition();
+        switch (PeerVersionDecision.of(
+                replica.own(), running.registry(), offer, peers.known(), listed, !outbid.contains(edition.version()))) {
+            case PeerVersionDecision.Take _ -> replica.accept(offer);
+            case PeerVersionDecision.Outbid _ -> {
+                outbid.add(edition.version());
+                replica.outbid(edition);
+            }
+            case PeerVersionDecision.Ignore _ -> {
+                passedOver = Math.max(passedOver, edition.generation());
+                return false;
+            }
+            case PeerVersionDecision.Refuse(String why) -> {
+                passedOver = Math.max(passedOver, edition.generation());
+                throw new IOException(
+                        why + "; correct the file on that peer, or if the change is intended, make it on this node");
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,85 @@
+package org.bolabaden.outrider.config.distribution.replication;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.bolabaden.outrider.config.registry.RegistryVersion;
+import org.bolabaden.outrider.support.files.AtomicFile;
+import org.bolabaden.outrider.support.files.DurableDirectory;
+
+/**
+ * Replaces the registry's files by those of another version. It can be repeated after a crash.
+ *
+ * @param base the directory of the registry's main file, usually services.yaml
+ */
+record RegistryVersionWriter(Path base) {
+
+    /**
+     * Replaces the registry's files by those of {@code next}. A file with a local edit that could be lost is first
+     * saved as a conflict copy. Returns these copies.
+     */
+    List<Path> replace(RegistryVersionBundle held, RegistryVersionBundle next) throws IOException {
+        Set<String> names = new TreeSet<>(held.contents().keySet());
+        names.addAll(next.contents().keySet());
+        List<Path> copies = new ArrayList<>();
+        for (String name : names) {
+            Path file = base.resolve(name);
+            byte[] wanted = next.contents().get(name);
+            byte[] present = Files.exists(file) ? Files.readAllBytes(file) : null;
+            // A file may hold a secret. So a new one is closed to other users if the peer's release does not say who
+            // may read it.
+            FileReadPermission readers = next.readers()
+                    .getOrDefault(name, present == null ? FileReadPermission.GROUP : FileReadPermission.EVERYBODY);
+            if (Arrays.equals(present, wanted)) {
+                close(name, readers);
+                continue;
+            }
+            if (present != null
+                    && !(next.descendsFrom(held.edition())
+                            && Arrays.equals(present, held.contents().get(name)))) {
+                copies.add(keepBeside(file, present, held.edition(), readers));
+            }
+            if (wanted == null) {
+                Files.delete(file);
+            } else {
+                DurableDirectory.make(file.resolveSibling("").normalize());
+                AtomicFile.replaceUsersFile(file, wanted, file, readers::limit);
+            }
+        }
+        return copies;
+    }
+
+    /**
+     * Takes the right to read the file from all but those readers. No file is ever opened to more. The file is written anew, since only its
+     * owner could change its mode, and an editor may have made it root's.
+     */
+    void close(String name, FileReadPermission readers) throws IOException {
+        Path file = base.resolve(name);
+        if (Files.exists(file) && FileReadPermission.of(base, name).compareTo(readers) < 0) {
+            AtomicFile.replaceUsersFile(file, Files.readAllBytes(file), file, readers::limit);
+        }
+    }
+
+    /**
+     * Writes a conflict copy. It is named as Syncthing does, so that no include matches it and {@code status} and
+     * {@code lint} report it.
+     */
+    private static Path keepBeside(Path file, byte[] content, RegistryVersion edition, FileReadPermission readers)
+            throws IOException {
+        String name = String.valueOf(file.getFileName());
+        int dot = name.lastIndexOf('.') > 0 ? name.lastIndexOf('.') : name.length();
+        for (int count = 1; ; count++) {
+            Path copy = file.resolveSibling(
+                    name.substring(0, dot) + ".sync-conflict-" + edition.version() + "-" + count + name.substring(dot));
+            if (!Files.exists(copy) || Arrays.equals(Files.readAllBytes(copy), content)) {
+                AtomicFile.replaceUsersFile(copy, content, file, readers::limit);
+                return copy;
+            }
+        }
+    }
+}

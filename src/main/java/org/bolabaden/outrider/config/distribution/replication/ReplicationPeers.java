@@ -1,0 +1,26 @@
+package org.bolabaden.outrider.config.distribution.replication;
+
+import java.io.IOException;
+import java.util.Map;
+import org.bolabaden.outrider.config.registry.ObservedNodeAddresses;
+import org.bolabaden.outrider.config.registry.RegistryVersion;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+
+/** The peers, from which this node can fetch newer versions of the registry. */
+public interface ReplicationPeers {
+    /** Returns which version of the registry each node offers that answers this one, or polls it. It does not block. */
+    Map<NodeName, RegistryVersion> editions();
+
+    /** Returns true if this node lists that one. */
+    boolean isListed(NodeName node);
+
+    /** Returns what is known of the fleet's machines. */
+    ObservedNodeAddresses known();
+
+    /**
+     * Fetches the text of the peer's current edition. This call blocks.
+     *
+     * @throws IOException with the reason, if the peer does not supply it
+     */
+    String fetchEdition(NodeName peer) throws IOException, InterruptedException;
+}

@@ -1,0 +1,45 @@
+package org.bolabaden.outrider.config.registry.load.warnings;
+
+import java.net.InetAddress;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Node;
+import org.bolabaden.outrider.config.registry.PeerList;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.Loopback;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
+
+/** Warns if the other nodes poll this one at an address where its API does not listen. */
+public final class ApiListenAddressWarning {
+    private ApiListenAddressWarning() {}
+
+    /**
+     * Returns the problem and its remedy. The result is empty if peers can reach this node, or if the files cannot
+     * tell: with {@code peers.list} a proxy or a tunnel may lead to any address, and with a store no peer polls.
+     */
+    public static Optional<String> of(NodeSettings settings, Registry registry) {
+        Node self = registry.nodes().get(registry.nameOf(settings.node()));
+        if (self == null
+                || settings.peers().store().isPresent()
+                || !settings.peers().list().isEmpty()
+                || PeerList.of(settings, registry).isEmpty()) {
+            return Optional.empty();
+        }
+        String address = self.address().orElse(self.name().value());
+        Endpoint listen = settings.api().listen();
+        if (!isLoopback(listen.host()) || isLoopback(address)) {
+            return Optional.empty();
+        }
+        Endpoint asked = new Endpoint(address, PeerList.PORT);
+        return Optional.of("api.listen: is " + listen + ", but the other nodes connect to this node at " + asked
+                + ", so they cannot see its " + (settings.discovery().isPresent() ? "containers and " : "")
+                + "drains; expected api: {listen: \""
+                + (self.address().isPresent() ? asked : "ADDRESS:" + PeerList.PORT)
+                + "\"} with this node's private address");
+    }
+
+    private static boolean isLoopback(String host) {
+        return HostName.isAddress(host) ? InetAddress.ofLiteral(host).isLoopbackAddress() : Loopback.has(host);
+    }
+}

@@ -1,0 +1,38 @@
+package org.bolabaden.outrider.config.registry.load.warnings;
+
+import java.util.function.BiConsumer;
+import org.bolabaden.outrider.config.registry.PeerList;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+
+/** Warns of settings that are valid but keep {@code certificates:} from working. */
+final class CertificateSettingsWarnings {
+    private CertificateSettingsWarnings() {}
+
+    static void tell(NodeSettings settings, Registry registry, BiConsumer<String, String> say) {
+        if (settings.certificates().isEmpty()) {
+            return;
+        }
+        if (settings.peers().tokenFile().isEmpty()
+                && !PeerList.of(settings, registry).isEmpty()) {
+            say.accept(
+                    "peers.token_file",
+                    "is not set, so no certificate is shared with the other nodes; set it to a file with the"
+                            + " same long token on all nodes");
+        }
+        boolean haproxy = CertificatePaths.haproxyDirectory(settings).isPresent();
+        if (!haproxy && CertificatePaths.traefikFile(settings).isEmpty()) {
+            say.accept(
+                    "certificates",
+                    "are not used by any proxy on this node; expected builtin:traefik-http or builtin:haproxy-http"
+                            + " among the templates");
+        }
+        if (haproxy && settings.haproxy().socket().isEmpty()) {
+            say.accept(
+                    "haproxy.socket",
+                    "is not set, so HAProxy needs a reload for each renewed certificate; set it to HAProxy's"
+                            + " runtime socket");
+        }
+    }
+}

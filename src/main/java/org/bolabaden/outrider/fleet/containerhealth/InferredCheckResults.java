@@ -1,0 +1,88 @@
+package org.bolabaden.outrider.fleet.containerhealth;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.bolabaden.outrider.fleet.discovery.connectivity.CheckStreak;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.probe.ProbeResultDetails;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
+
+/** Makes the results that stand in for a real check of a discovered name. Pure. */
+final class InferredCheckResults {
+    private static final ProbeResult.Timings NO_TIME = new ProbeResult.Timings(0, 0, 0, 0, 0);
+
+    private static final int BAD_GATEWAY = 502;
+
+    private InferredCheckResults() {}
+
+    /**
+     * Returns the result of a discovered backend's health check if it can be inferred without a request; empty if a
+     * real request is needed.
+     *
+     * @param doubted whether the check was requested outside the schedule, as after a visitor's error
+     */
+    static Optional<ProbeResult> of(
+            ProbeNeed advice, BackendHealth health, CheckStreak greetings, boolean doubted, Instant now) {
+        return switch (advice) {
+            case ProbeNeed.Dead(FailureReason why) -> Optional.of(failed(why, health, now));
+            case ProbeNeed.Well _ when !doubted && isWell(health) -> repeated(health, greetings, now);
+            case ProbeNeed.Gone _
+            when !doubted && health.state() instanceof State.Absent -> repeated(health, greetings, now);
+            default -> Optional.empty();
+        };
+    }
+
+    /** Returns true if the backend is fully up, and its last check passed. */
+    static boolean isWell(BackendHealth health) {
+        return health.state() instanceof State.Up
+                && health.last().filter(ProbeResult::passed).isPresent();
+    }
+
+    /** Returns a result for a container that is out. One that takes no connections gets the status that Traefik would answer. */
+    static ProbeResult failed(FailureReason why, BackendHealth health, Instant now) {
+        return new ProbeResult(
+                now,
+                NO_TIME,
+                Optional.of(why),
+                health.last().flatMap(ProbeResult::address),
+                why.isAbsence() || why.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT) ? 0 : BAD_GATEWAY,
+                health.last().map(ProbeResult::observed).orElse(ProbeResultDetails.NOTHING));
+    }
+
+    /**
+     * Repeats the container's last result without a request. It gets the time of the last check of its node's Traefik,
+     * since nothing newer is known about the network.
+     */
+    private static Optional<ProbeResult> repeated(BackendHealth health, CheckStreak greetings, Instant now) {
+        if (health.certificateExpiry().filter(now::isAfter).isPresent()) {
+            return Optional.empty();
+        }
+        return health.last()
+                .flatMap(last -> greetings
+                        .last()
+                        .map(edgeCheck -> new ProbeResult(
+                                edgeCheck.at(),
+                                edgeCheck.timings(),
+                                last.failure(),
+                                edgeCheck.address(),
+                                last.status(),
+                                last.observed())));
+    }
+
+    /**
+     * Returns a copy of the check result without its time to first byte, and without its failure if {@code passed} is
+     * true. Twins are thus compared by network round trip alone, since their pages are requested too seldom.
+     */
+    static ProbeResult byRoundTrip(ProbeResult result, boolean passed) {
+        ProbeResult.Timings took = result.timings();
+        return new ProbeResult(
+                result.at(),
+                new ProbeResult.Timings(took.dns(), took.connect(), took.tls(), 0, took.total()),
+                passed ? Optional.empty() : result.failure(),
+                result.address(),
+                result.status(),
+                result.observed());
+    }
+}

@@ -1,0 +1,168 @@
+package org.bolabaden.outrider.fleet.containerhealth;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.connectivity.CheckStreak;
+import org.bolabaden.outrider.fleet.discovery.connectivity.ProbeOnlyBackend;
+import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
+import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/** What connections to the ports of this node's own containers have shown. Not thread-safe. */
+final class LocalContainerPortStates {
+    static final ServiceName SERVICE = new ServiceName("port.outrider.invalid");
+
+    private final Map<Endpoint, CheckStreak> streaks = new HashMap<>();
+    private final Map<BackendId, ScaleToZeroDetector> sleeps = new HashMap<>();
+    private Map<Endpoint, List<DiscoveredBackend>> names = Map.of();
+
+    /** Watches the ports of these containers from now on, and returns the checks that this needs. */
+    Stream<Backend> follow(List<DiscoveredBackend> all) {
+        names = all.stream()
+                .flatMap(name -> ports(name).stream().map(port -> Map.entry(port, name)))
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+        streaks.keySet().retainAll(names.keySet());
+        Set<BackendId> ids = all.stream().map(name -> name.backend().id()).collect(Collectors.toSet());
+        sleeps.keySet().retainAll(ids);
+        return names.entrySet().stream().map(port -> check(port.getKey(), port.getValue()));
+    }
+
+    /** A check from services.yaml tells of one container, but cannot choose among replicas. */
+    static boolean needsPorts(DiscoveredBackend name) {
+        return name.hasDefaultCheck() || (name.twin() && ports(name).size() > 1);
+    }
+
+    static List<Endpoint> ports(DiscoveredBackend name) {
+        return name.container().map(LocalRouteContainer::ports).orElse(List.of());
+    }
+
+    /**
+     * Creates the TCP check of a local container's port. It runs twice as often if a twin could take over, since other
+     * nodes need a moment to learn of a failure.
+     */
+    private static Backend check(Endpoint port, List<DiscoveredBackend> behind) {
+        Backend first = behind.getFirst().backend();
+        Check.Schedule usual = first.check().schedule();
+        boolean closely = behind.stream().anyMatch(DiscoveredBackend::twin)
+                && usual.interval().compareTo(Duration.ofSeconds(1)) >= 0;
+        Duration interval = closely ? usual.interval().dividedBy(2) : usual.interval();
+        return ProbeOnlyBackend.of(SERVICE, port, new Check.Tcp(new Check.Schedule(interval, usual.timeout())));
+    }
+
+    CheckStreak streak(Endpoint port) {
+        return streaks.getOrDefault(port, CheckStreak.NONE);
+    }
+
+    /** Returns the results of those ports of the name that are checked. */
+    Map<Endpoint, CheckStreak> streaks(DiscoveredBackend name) {
+        return ports(name).stream().filter(names::containsKey).collect(Collectors.toMap(port -> port, this::streak));
+    }
+
+    List<BackendId> backends(Endpoint port) {
+        return behind(port).stream().map(name -> name.backend().id()).toList();
+    }
+
+    private List<DiscoveredBackend> behind(Endpoint port) {
+        return names.getOrDefault(port, List.of());
+    }
+
+    /** Records the result of a port's check, and returns the names whose advice has changed. */
+    List<DiscoveredBackend> seen(Endpoint port, ProbeResult result) {
+        List<DiscoveredBackend> behind = behind(port);
+        if (result.passed() && streak(port).passes()) {
+            // One open port makes a container well, so a port that stays open changes no advice.
+            remember(port, result, behind);
+            return List.of();
+        }
+        List<ProbeNeed> before = behind.stream().map(this::advice).toList();
+        remember(port, result, behind);
+        return IntStream.range(0, behind.size())
+                .filter(at -> !advice(behind.get(at)).equals(before.get(at)))
+                .mapToObj(behind::get)
+                .toList();
+    }
+
+    private void remember(Endpoint port, ProbeResult result, List<DiscoveredBackend> behind) {
+        if (!behind.isEmpty()) {
+            streaks.put(port, streak(port).after(result));
+        }
+        behind.forEach(name -> change(name, sleep -> sleep.afterPort(result)));
+    }
+
+    ProbeNeed advice(DiscoveredBackend name) {
+        return name.container()
+                .map(own -> rules(name, own).advice())
+                .orElse(name.gone() ? ProbeNeed.GONE : ProbeNeed.ASK);
+    }
+
+    private PassiveContainerHealth rules(DiscoveredBackend name, LocalRouteContainer own) {
+        return new PassiveContainerHealth(
+                name.isAsked() ? own : own.shielded(),
+                own.ports().stream().map(this::streak).toList(),
+                sleep(name));
+    }
+
+    /** Records that a request for the name is being sent. */
+    void asking(DiscoveredBackend name) {
+        if (name.container().filter(own -> rules(name, own).isClosed()).isPresent()) {
+            change(name, ScaleToZeroDetector::asked);
+        }
+    }
+
+    /**
+     * Records a request's result. Returns true if the ports must now show whether the request has started the
+     * container.
+     */
+    boolean answered(DiscoveredBackend name, ProbeResult result) {
+        change(
+                name,
+                sleep -> result.status() / 100 == 2 && maySleepUnseen(name)
+                        ? ScaleToZeroDetector.SLEEPS
+                        : sleep.afterRequest(result));
+        if (ports(name).isEmpty()) {
+            // Count the container as dead, not asleep: Traefik lists no server for it, so no port check could show that
+            // the request woke it.
+            change(name, sleep -> sleep.step() == ScaleToZeroDetector.Step.ANSWERED ? ScaleToZeroDetector.DEAD : sleep);
+        }
+        return sleep(name).step() == ScaleToZeroDetector.Step.ANSWERED;
+    }
+
+    /**
+     * A middleware that lets Outrider in is no login, so it may well be one that starts the application. Its port may then close without
+     * a request to find out why, unless a twin waits to take over, or Docker has the container running.
+     */
+    private static boolean maySleepUnseen(DiscoveredBackend name) {
+        return !name.twin()
+                && name.container()
+                        .filter(own -> own.service().endsWith("@" + LabelConfigParser.PROVIDER))
+                        .isEmpty();
+    }
+
+    boolean sleeps(DiscoveredBackend name) {
+        return sleep(name).sleeps();
+    }
+
+    private ScaleToZeroDetector sleep(DiscoveredBackend name) {
+        return sleeps.getOrDefault(name.backend().id(), ScaleToZeroDetector.UNKNOWN);
+    }
+
+    private void change(DiscoveredBackend name, UnaryOperator<ScaleToZeroDetector> step) {
+        if (name.container().filter(LocalRouteContainer::mayWake).isPresent()) {
+            sleeps.put(name.backend().id(), step.apply(sleep(name)));
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package org.bolabaden.outrider.fleet.containerhealth;
+
+import java.util.List;
+import org.bolabaden.outrider.fleet.discovery.connectivity.CheckStreak;
+import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.FailureReason.Kind;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.support.names.HostName;
+
+/**
+ * Judges the health of a container on this node without sending it a request. Pure.
+ *
+ * @param ports the recent results of the TCP checks of the container's ports
+ */
+record PassiveContainerHealth(LocalRouteContainer container, List<CheckStreak> ports, ScaleToZeroDetector sleep) {
+    // What Traefik answers for a service without a healthy server.
+    private static final FailureReason NO_SERVER = new FailureReason(Kind.STATUS, "503");
+
+    ProbeNeed advice() {
+        return switch (container.kind()) {
+            case INTERNAL -> ProbeNeed.WELL;
+            case UNKNOWN -> blind();
+            case SERVERS -> !isClosed() || sleep.sleeps() ? ProbeNeed.WELL : closed();
+        };
+    }
+
+    /** Returns true if the port check of each of the container's servers has failed. */
+    boolean isClosed() {
+        return container.kind() == LocalRouteContainer.Kind.SERVERS && ports.stream().allMatch(port -> port.failures() > 0);
+    }
+
+    private ProbeNeed closed() {
+        if (!container.login()) {
+            // If all ports worked once and now time out, count the container as dead without a request, for which
+            // Traefik would wait 30 s. Otherwise send one: for a refused connection Traefik answers 502 at once.
+            boolean silent = !ports.isEmpty()
+                    && ports.stream()
+                            .allMatch(port ->
+                                    port.everPassed() && port.failures() > 1 && port.failedBy(Kind.CONNECT_TIMEOUT));
+            return silent ? dead() : ProbeNeed.ASK;
+        }
+        // Trust a failed port check only if the port has worked before, or an IP address refused the connection. A host
+        // name may lead to another machine here than in Traefik's network.
+        boolean byAddress = container.ports().stream().allMatch(port -> HostName.isAddress(port.host()));
+        if (!ports.stream().allMatch(port -> port.everPassed() || (byAddress && port.failedBy(Kind.REFUSED)))) {
+            return blind();
+        }
+        return switch (container.mayWake() ? sleep.step() : ScaleToZeroDetector.Step.DEAD) {
+            case NOT_ASKED, ASKED -> ProbeNeed.ASK;
+            case ANSWERED -> ProbeNeed.WELL;
+            case DEAD -> dead();
+        };
+    }
+
+    /**
+     * Decides whether to send a check request to a container whose ports this node cannot see. A login would answer in
+     * its place, so a container behind one counts as healthy without a request.
+     */
+    private ProbeNeed blind() {
+        return container.login() ? ProbeNeed.WELL : ProbeNeed.ASK;
+    }
+
+    private ProbeNeed dead() {
+        return new ProbeNeed.Dead(ports.stream()
+                .flatMap(port -> port.last().flatMap(ProbeResult::failure).stream())
+                .findFirst()
+                .orElse(NO_SERVER));
+    }
+}

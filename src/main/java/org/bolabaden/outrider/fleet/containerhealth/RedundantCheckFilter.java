@@ -1,0 +1,368 @@
+package org.bolabaden.outrider.fleet.containerhealth;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.connectivity.CheckStreak;
+import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachability;
+import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityListener;
+import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
+import org.bolabaden.outrider.fleet.routing.RoutingStage;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.health.probe.CheckThrottlePolicy;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.ProbeListener;
+import org.bolabaden.outrider.health.probe.ProbeMetrics;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sits between the probe engine and the health tracker, and skips the check requests to discovered containers while
+ * cheaper checks show no change. Results of checks from the registry's files pass straight through. Safe for use by
+ * several threads.
+ */
+public final class RedundantCheckFilter implements ProbeListener, Stage {
+    // While a container gets no check requests, its last result is reported again every fifth interval, to update
+    // latency and flap penalty. Changes are reported without that wait.
+    private static final int RESTING_INTERVALS = 5;
+
+    private final RoutingStage discovery;
+    private final Supplier<ProbeEngine> engine;
+    private final HealthTracker health;
+    private final ProbeListener judge;
+    private final ProbeMetrics counts;
+    private final Supplier<Map<NodeName, Set<String>>> peers;
+    private final Runnable publisher;
+    private final TraefikReachabilityMonitor edges;
+    private final TraefikReachabilityListener follower = this::onGreeting;
+    private final BackendsByTraefikNode byEdge = new BackendsByTraefikNode();
+    private final LocalContainerPortStates own = new LocalContainerPortStates();
+    private final Map<BackendId, ContainerSymptom> symptoms = new ConcurrentHashMap<>();
+    private final LocalRouteHealthPublisher reported = new LocalRouteHealthPublisher(this::publish);
+    private final Set<BackendId> suspected = new HashSet<>();
+
+    private final UnreadyCopyFilter gate;
+    private final ProbeNeedEvaluator adviser;
+    private List<DiscoveredBackend> copies = List.of();
+    private @Nullable EarlyCheckScheduler looks;
+    private Map<BackendId, DiscoveredBackend> names = Map.of();
+
+    /**
+     * Creates the watcher of discovered containers, which watches none yet.
+     *
+     * @param engine supplies the engine whose listener this is, from the first configuration on
+     * @param judge receives the backends' check results, both real and inferred
+     * @param counts counts the checks that were really made
+     * @param peers for each other node, the routes whose containers it reports as healthy
+     * @param publisher is run when the routes that this node reports as healthy have changed
+     */
+    public RedundantCheckFilter(
+            RoutingStage discovery,
+            Supplier<ProbeEngine> engine,
+            HealthTracker health,
+            ProbeListener judge,
+            ProbeMetrics counts,
+            Supplier<Map<NodeName, Set<String>>> peers,
+            Runnable publisher) {
+        this.discovery = discovery;
+        this.edges = discovery.links().edges();
+        this.engine = engine;
+        this.health = health;
+        this.judge = judge;
+        this.counts = counts;
+        this.peers = peers;
+        this.publisher = publisher;
+        this.adviser = new ProbeNeedEvaluator(edges, own, health);
+        this.gate = new UnreadyCopyFilter(
+                id -> health.of(id)
+                        .filter(known -> known.state().status() == BackendVerdict.Status.UP)
+                        .isPresent(),
+                own::streaks);
+    }
+
+    /**
+     * Applies a new configuration, and schedules early checks of the discovered backends that have had none. The probe
+     * engine must be configured first, so that it knows these backends.
+     */
+    @Override
+    public synchronized void configure(Configuration running) {
+        looks = new EarlyCheckScheduler(engine.get(), running.settings().healthChecks());
+        edges.budgets().follow(running.registry().nameOf(running.settings().node()), edgesOf(running));
+        follow();
+        looks.soon(adviser.followed().stream()
+                .filter(name -> health.of(name.backend().id())
+                        .flatMap(BackendHealth::last)
+                        .isEmpty())
+                .toList());
+    }
+
+    /** Returns the node whose Traefik answers at each address of a discovered backend. */
+    private Map<Endpoint, NodeName> edgesOf(Configuration running) {
+        return running.registry().services().values().stream()
+                .filter(service -> service.route().isPresent())
+                .flatMap(service -> service.backends().stream())
+                .collect(Collectors.toMap(
+                        Backend::address,
+                        backend -> discovery.view().detour(backend.node()).orElse(backend.node()),
+                        (one, _) -> one));
+    }
+
+    /** Follows the copies of the last routing decision. */
+    public synchronized void follow() {
+        if (looks == null) {
+            return;
+        }
+        List<DiscoveredBackend> before = copies;
+        copies = discovery.view().copies();
+        if (!copies.equals(before)) {
+            watch(copies.stream().filter(DiscoveredBackend::hasDefaultCheck).toList(), looks);
+        }
+        Set<ServiceName> inTurns = discovery.running().registry().services().values().stream()
+                .filter(service -> service.copies().takesTurns())
+                .map(Service::name)
+                .collect(Collectors.toSet());
+        recheck(gate.follow(copies, inTurns, discovery.routing().containerChanges(), Instant.now()));
+
+        reported.conditions(gate.entries());
+    }
+
+    private void watch(List<DiscoveredBackend> now, EarlyCheckScheduler looks) {
+        adviser.follow(now);
+        Map<BackendId, DiscoveredBackend> before = names;
+        names = now.stream().collect(Collectors.toMap(name -> name.backend().id(), name -> name, (one, other) -> one));
+        symptoms.entrySet().removeIf(one -> !one.getValue().name().equals(names.get(one.getKey())));
+        suspected.retainAll(names.keySet());
+        edges.greet(follower, byEdge.follow(now));
+        List<Backend> ports = own.follow(copies.stream()
+                        .filter(LocalContainerPortStates::needsPorts)
+                        .toList())
+                .toList();
+        looks.engine().beside(LocalContainerPortStates.SERVICE, ports);
+        looks.engine().within(ports.stream().map(Backend::id).toList(), Duration.ZERO);
+        looks.soon(now.stream()
+                .filter(name -> !name.equals(before.get(name.backend().id())))
+                .toList());
+        reported.keepOnly(now);
+    }
+
+    /**
+     * Checks a discovered host again when its owner starts or stops reporting the container as healthy, or falls
+     * silent.
+     */
+    public synchronized void heard() {
+        Map<NodeName, Set<String>> healthyByNode = peers.get();
+        ProbeNeedEvaluator.Reported changed = adviser.heard(healthyByNode);
+        recheck(gate.heard(healthyByNode, Instant.now()));
+        if (looks != null) {
+            suspect(changed.failing());
+            looks.soon(changed.healthy());
+        }
+    }
+
+    private void suspect(List<DiscoveredBackend> failing) {
+        failing.forEach(name -> suspected.add(name.backend().id()));
+        looks().suspect(failing);
+    }
+
+    @Override
+    public Optional<Duration> skip(Backend backend, boolean doubted) {
+        if (backend.followed().isPresent()) {
+            return judge.skip(backend, doubted);
+        }
+        return TraefikReachabilityMonitor.owns(backend) ? edges.skip(backend) : skipRequest(backend, doubted);
+    }
+
+    private synchronized Optional<Duration> skipRequest(Backend backend, boolean doubted) {
+        DiscoveredBackend name = names.get(backend.id());
+        Optional<BackendHealth> before = health.of(backend.id());
+        if (name == null || before.isEmpty()) {
+            return Optional.empty();
+        }
+        ProbeNeed advice =
+                gate.closed(backend.id()).<ProbeNeed>map(ProbeNeed.Dead::new).orElseGet(() -> adviser.advice(name));
+        // Only a new request shows that a symptom is over.
+        boolean asked = doubted || symptoms.containsKey(backend.id());
+        Optional<ProbeResult> known =
+                InferredCheckResults.of(advice, before.get(), adviser.greetings(name), asked, Instant.now());
+        if (known.isEmpty()) {
+            own.asking(name);
+            return Optional.empty();
+        }
+        Duration delay = judged(name, InferredCheckResults.byRoundTrip(known.get(), false));
+        Duration resting = backend.check().schedule().interval().multipliedBy(RESTING_INTERVALS);
+        return Optional.of(advice instanceof ProbeNeed.Dead ? delay : edges.onBeat(resting, Instant.now()));
+    }
+
+    @Override
+    public Optional<CheckThrottlePolicy> charge(Backend backend, boolean doubted) {
+        Optional<TraefikProbeRateLimiter> budget = edges.budgets().at(backend.address());
+        if (budget.isEmpty()
+                || TraefikReachabilityMonitor.owns(backend)
+                || backend.id().service().equals(LocalContainerPortStates.SERVICE)) {
+            return Optional.empty();
+        }
+        return Optional.of(new CheckThrottlePolicy(budget.get(), urgency(backend.id(), doubted, budget.get())));
+    }
+
+    private synchronized CheckThrottlePolicy.Urgency urgency(BackendId id, boolean doubted, TraefikProbeRateLimiter budget) {
+        DiscoveredBackend name = names.get(id);
+        return health.of(id)
+                .map(known -> name == null
+                        ? CheckDelayPolicy.ofWritten(known.state(), budget.answersLate())
+                        : CheckDelayPolicy.ofWatched(known.state(), suspected.contains(id) || (doubted && name.twin())))
+                .orElse(CheckThrottlePolicy.Urgency.FIRST);
+    }
+
+    @Override
+    public Duration onResult(Backend backend, ProbeResult result) {
+        counts.onResult(backend, result);
+        if (TraefikReachabilityMonitor.owns(backend)) {
+            return edges.onResult(backend, result);
+        }
+        if (backend.id().service().equals(LocalContainerPortStates.SERVICE)) {
+            return onPort(backend, result);
+        }
+        return gate.follows(backend.id().service()) ? onDiscovered(backend, result) : judge.onResult(backend, result);
+    }
+
+    private synchronized Duration onDiscovered(Backend backend, ProbeResult result) {
+
+        DiscoveredBackend name = names.get(backend.id());
+        if (name == null) {
+            return throughGate(backend, result);
+        }
+        if (own.answered(name, result)) {
+            LocalContainerPortStates.ports(name)
+                    .forEach(port -> looks().engine().probeSoon(new BackendId(LocalContainerPortStates.SERVICE, port)));
+        }
+        boolean waking = own.sleeps(name) && ScaleToZeroDetector.isHeld(result);
+        ProbeResult seen = InferredCheckResults.byRoundTrip(result, waking);
+        if (result.passed() && own.advice(name) instanceof ProbeNeed.Dead(FailureReason why)) {
+            seen = health.of(backend.id())
+                    .map(known -> InferredCheckResults.failed(why, known, result.at()))
+                    .orElse(seen);
+        }
+        return judged(name, seen);
+    }
+
+    private Duration judged(DiscoveredBackend name, ProbeResult result) {
+        suspected.remove(name.backend().id());
+        Duration delay = throughGate(name.backend(), result);
+        if (name.backend().local()) {
+            BackendId id = name.backend().id();
+            health.of(id)
+                    .flatMap(known -> ContainerSymptom.of(name, known, own::streak))
+                    .ifPresentOrElse(symptom -> symptoms.put(id, symptom), () -> symptoms.remove(id));
+            reported.closed(name.route(), !name.isAsked() && own.advice(name) instanceof ProbeNeed.Dead);
+            reported.health(name.route(), adviser.isWell(name));
+        }
+        return delay;
+    }
+
+    private Duration throughGate(Backend backend, ProbeResult result) {
+        ProbeResult counted = gate.overrule(backend.id(), result)
+                .flatMap(why ->
+                        health.of(backend.id()).map(known -> InferredCheckResults.failed(why, known, result.at())))
+                .orElse(result);
+        Duration delay = judge.onResult(backend, counted);
+        recheck(gate.judged(backend.id(), counted, Instant.now()));
+        return delay;
+    }
+
+    private void recheck(List<DiscoveredBackend> changed) {
+        if (!changed.isEmpty()) {
+            looks().atOnce(changed);
+            reported.conditions(gate.entries());
+        }
+    }
+
+    /** Returns what the owner of a discovered backend says of it, whether or not it has a twin. Never blocks. */
+    public Optional<CopyUnreadyReason> condition(BackendId backend) {
+        return gate.condition(backend);
+    }
+
+    /** Returns why containers of this node do not serve, as far as their checks show it. Never blocks. */
+    public List<SiteRequestPathFault> faults() {
+        return symptoms.values().stream()
+                .map(symptom -> new ContainerFaults(symptom, discovery.view().containers()).fault())
+                .sorted(Comparator.comparing(SiteRequestPathFault::host)
+                        .thenComparing(fault -> fault.service().orElse("")))
+                .toList();
+    }
+
+    private void publish(Set<String> entries) {
+        discovery.healthyRoutes().healthy(entries);
+        publisher.run();
+    }
+
+    private synchronized Duration onPort(Backend port, ProbeResult result) {
+        List<DiscoveredBackend> changed = own.seen(port.address(), result);
+        List<BackendId> behind = own.backends(port.address());
+        behind.forEach(id -> recheck(gate.review(id.service(), Instant.now())));
+        if (result.passed()) {
+            looks().soon(changed);
+        } else {
+            suspect(changed);
+        }
+        if (!result.passed() && behind.stream().anyMatch(gate::isStarting)) {
+            return looks().settings().fastInterval();
+        }
+        return own.streak(port.address())
+                .unusualDelay(looks().settings().fastInterval())
+                .orElseGet(() -> edges.onBeat(port.check().schedule().interval(), result.at()));
+    }
+
+    private synchronized Duration onGreeting(Endpoint edge, TraefikReachability state) {
+        CheckStreak greetings = state.greetings();
+        List<DiscoveredBackend> changed = byEdge.seen(edge, greetings);
+        if (greetings.passes()) {
+            looks().soon(changed);
+        } else if (BackendsByTraefikNode.isUnanswered(greetings)) {
+            // Only the results that need no request are brought forward, since the edge has too much work already.
+            suspect(byEdge.names(edge).stream()
+                    .filter(name -> adviser.isWell(name) && adviser.advice(name) instanceof ProbeNeed.Dead)
+                    .toList());
+        } else {
+            suspect(changed);
+        }
+        Duration fast = looks().settings().fastInterval();
+        return greetings.unusualDelay(fast).or(() -> byEdge.interval(edge)).orElse(fast);
+    }
+
+    private EarlyCheckScheduler looks() {
+        return Objects.requireNonNull(looks);
+    }
+
+    @Override
+    public void onStart(Backend backend, long lateNanos) {
+        counts.onStart(lateNanos);
+    }
+
+    @Override
+    public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
+        return TraefikReachabilityMonitor.owns(backend) ? Optional.empty() : judge.oneMore(backend, failed);
+    }
+}

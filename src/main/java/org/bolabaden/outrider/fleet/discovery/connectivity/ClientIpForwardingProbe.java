@@ -1,0 +1,76 @@
+package org.bolabaden.outrider.fleet.discovery.connectivity;
+
+import java.util.Optional;
+import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * Tests whether another node's entry point carries the visitor's address. It blocks.
+ *
+ * <p>The test routers there confirm a property by closing the connection. That counts only if Traefik answers before
+ * and after, since a port that Docker publishes closes every connection while its container is stopped.
+ *
+ * <p>A slow edge may leave a probe unanswered. That says nothing of its settings, so the test then has no result.
+ */
+final class ClientIpForwardingProbe {
+    private static final String OTHER_SOURCE = "192.0.2.78";
+
+    private final Endpoint address;
+    private final TraefikProbeRateLimiter budget;
+    private boolean unanswered;
+
+    /** Prepares one test of that entry point. */
+    ClientIpForwardingProbe(Endpoint address, TraefikProbeRateLimiter budget) {
+        this.address = address;
+        this.budget = budget;
+    }
+
+    /** Tests an entry point for visitors, which has the {@link NodeConnectivityTestRouters}. Empty if Traefik does not answer. */
+    Optional<HopProbeResult> ofEntryPoint(boolean wantsProxy) {
+        if (!answers(address)) {
+            return Optional.empty();
+        }
+        boolean atEntryPoint = confirms(NodeConnectivityTestRouters.ENTRY_POINT_TEST);
+        boolean asNode = atEntryPoint && confirms(NodeConnectivityTestRouters.NODE);
+        return ifStillAnswering(
+                new HopProbeResult(address, atEntryPoint, asNode, atEntryPoint && wantsProxy && trustsHeader()));
+    }
+
+    /**
+     * Tests an entry point that has the {@link PassthroughRouters}, after it has {@linkplain #answers answered}. Empty if it
+     * then stops answering.
+     */
+    Optional<HopProbeResult> ofPassedPort(int port) {
+        boolean atEntryPoint = confirms(PassthroughRouters.entryPointTest(port));
+        return ifStillAnswering(
+                new HopProbeResult(address, atEntryPoint, atEntryPoint, atEntryPoint && trustsHeader()));
+    }
+
+    static boolean answers(Endpoint address) {
+        ProxyFirstBytesProbe.Reply reply = ProxyFirstBytesProbe.greet(address, NodeConnectivityTestRouters.SOURCE);
+        return reply == ProxyFirstBytesProbe.Reply.TLS || reply == ProxyFirstBytesProbe.Reply.HTTP;
+    }
+
+    private boolean confirms(String serverName) {
+        return is(ProxyFirstBytesProbe.Reply.CLOSED, ProxyFirstBytesProbe.greet(address, serverName));
+    }
+
+    private boolean trustsHeader() {
+        return is(ProxyFirstBytesProbe.Reply.CLOSED, ProxyFirstBytesProbe.greetAs(NodeConnectivityTestRouters.MADE_UP, address, NodeConnectivityTestRouters.SOURCE))
+                && is(ProxyFirstBytesProbe.Reply.TLS, ProxyFirstBytesProbe.greetAs(OTHER_SOURCE, address, NodeConnectivityTestRouters.SOURCE));
+    }
+
+    private boolean is(ProxyFirstBytesProbe.Reply expected, ProxyFirstBytesProbe.Reply reply) {
+        unanswered |= reply == ProxyFirstBytesProbe.Reply.NONE;
+        return reply == expected;
+    }
+
+    private Optional<HopProbeResult> ifStillAnswering(HopProbeResult found) {
+        if (unanswered && budget.isBehind()) {
+            return Optional.empty();
+        }
+        return !found.atEntryPoint() || answers(address) ? Optional.of(found) : Optional.empty();
+    }
+}

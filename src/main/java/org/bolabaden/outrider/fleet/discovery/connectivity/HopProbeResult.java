@@ -1,0 +1,31 @@
+package org.bolabaden.outrider.fleet.discovery.connectivity;
+
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * The result of test connections from this node to one entry point of another node, whose {@code NodeConnectivityTestRouters} take them.
+ *
+ * @param address where the connections went
+ * @param atEntryPoint whether that address leads to the entry point for visitors
+ * @param asNode whether the owner sees a node's address as their source, and not that of a gateway that masquerades
+ * @param carries whether the owner takes the source from this node's PROXY header
+ */
+public record HopProbeResult(Endpoint address, boolean atEntryPoint, boolean asNode, boolean carries) {
+
+    /**
+     * Returns the test result that is assumed for a node whose older release has no routers for connection tests.
+     * Requests then go to it without the PROXY protocol, as in that release.
+     */
+    static HopProbeResult assumed(Endpoint address) {
+        return new HopProbeResult(address, true, true, false);
+    }
+
+    /**
+     * Returns true if both connection test results are for the same address, and this one fails a part of the test that
+     * the other passed.
+     */
+    boolean isWorseThan(HopProbeResult other) {
+        return address.equals(other.address)
+                && ((other.atEntryPoint && !atEntryPoint) || (other.asNode && !asNode) || (other.carries && !carries));
+    }
+}

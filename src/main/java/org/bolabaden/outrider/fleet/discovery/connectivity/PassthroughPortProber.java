@@ -1,0 +1,151 @@
+package org.bolabaden.outrider.fleet.discovery.connectivity;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/**
+ * Tests whether other nodes' entry points accept the visitor's address in a PROXY header, as passing TLS through
+ * requires. The test routers of {@link PassthroughRouters} answer there. Blocks, and only one thread may call {@link #run}.
+ *
+ * <p>If a twin could take over from a node, the {@link TraefikReachabilityMonitor} greets that node every second. A greeting that
+ * disagrees with the last test has the entry point tried at once, since the greeting may have had a shorter timeout.
+ */
+public final class PassthroughPortProber {
+
+    private static final Duration WHILE_WATCHED = Duration.ofSeconds(1);
+    private static final TlsHelloProbe GREETING =
+            new TlsHelloProbe(Optional.empty(), ProxyFirstBytesProbe.CONNECT_TIMEOUT, ProxyFirstBytesProbe.ANSWER_TIMEOUT);
+
+    private final TraefikReachabilityMonitor edges;
+    private final Runnable wake;
+    private final TraefikReachabilityListener follower = this::greeted;
+    private final Map<Port, Tried> tried = new HashMap<>();
+    private final Set<Endpoint> disputed = ConcurrentHashMap.newKeySet();
+    private volatile Set<Port> silent = Set.of();
+
+    /**
+     * An entry point of another node that is tested.
+     *
+     * @param number the port number that identifies the entry point in that node's test routers
+     */
+    public record Port(Endpoint address, int number) {}
+
+    /**
+     * The inputs of the connection test for one entry point.
+     *
+     * @param settings a text that changes with the tested node's reported settings; a change repeats the test at once
+     * @param quiet whether that node's Traefik logs nothing for a test
+     * @param watched whether a twin could take over, so that the tested node's silence has to be noticed soon
+     */
+    public record Request(String settings, boolean quiet, boolean watched) {}
+
+    /**
+     * The results of the connection tests to other nodes' entry points.
+     *
+     * @param trusting the entry points that trust this node's PROXY header; one that stops answering stays among them
+     * @param silent the entry points that did not answer their last test
+     */
+    public record Results(Set<Port> trusting, Set<Port> silent) {}
+
+    private record Tried(String settings, HopProbeSchedule schedule, boolean silent, Deadline due) {}
+
+    /**
+     * Starts with the peers' entry points that passed the connection test in an earlier process.
+     *
+     * @param wake is run when {@link #run} has something to do before its pause is over
+     */
+    public PassthroughPortProber(Set<Port> trusting, TraefikReachabilityMonitor edges, Runnable wake) {
+        this.edges = edges;
+        this.wake = wake;
+        trusting.forEach(port ->
+                tried.put(port, first(Optional.of(new HopProbeResult(port.address(), true, true, true)))));
+    }
+
+    private static Tried first(Optional<HopProbeResult> result) {
+        return new Tried("", HopProbeSchedule.of(result), false, Deadline.now());
+    }
+
+    /**
+     * Runs the due connection tests for the given entry points, and returns the results. Forgets all other entry
+     * points.
+     */
+    public Results run(Map<Port, Request> questions) {
+        Set<Endpoint> toRetry = Set.copyOf(disputed);
+        disputed.removeAll(toRetry);
+        tried.keySet().retainAll(questions.keySet());
+        Map<Endpoint, TlsHelloProbe> watched = new HashMap<>();
+        questions.forEach((port, question) -> {
+            Tried last = tried.getOrDefault(port, first(Optional.empty()));
+            tried.put(port, next(port, last, question, toRetry.contains(port.address())));
+            if (question.watched()) {
+                watched.put(port.address(), GREETING);
+            }
+        });
+        silent = those(Tried::silent);
+        edges.greet(follower, watched);
+        return new Results(
+                those(one ->
+                        one.schedule().result().filter(HopProbeResult::carries).isPresent()),
+                silent);
+    }
+
+    private Duration greeted(Endpoint edge, TraefikReachability state) {
+        boolean thoughtSilent = silent.stream().anyMatch(port -> port.address().equals(edge));
+        if (state.greetings().passes() == thoughtSilent) {
+            disputed.add(edge);
+            wake.run();
+        }
+        return WHILE_WATCHED;
+    }
+
+    private Set<Port> those(Predicate<Tried> which) {
+        return tried.entrySet().stream()
+                .filter(one -> which.test(one.getValue()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the time until the next connection test is due. */
+    public Duration pause() {
+        return tried.values().stream()
+                .map(one -> one.due().remaining())
+                .min(Comparator.naturalOrder())
+                .orElse(Duration.ofNanos(Long.MAX_VALUE));
+    }
+
+    private Tried next(Port port, Tried last, Request question, boolean retry) {
+        boolean newSettings = !last.settings().equals(question.settings());
+        boolean due = newSettings || last.due().hasPassed();
+        if (!due && !retry) {
+            return last;
+        }
+        Endpoint address = port.address();
+        boolean down = !newSettings && edges.state(address).isDown();
+        // An entry point falls silent by two failures in a row, of which the watcher's greeting may be the first.
+        boolean answers =
+                !down && (ClientIpForwardingProbe.answers(address) || (!last.silent() && !retry && ClientIpForwardingProbe.answers(address)));
+        // A Traefik that answers again after a silence may have other settings, so the full test is repeated.
+        if (!due && !(answers && last.silent())) {
+            return new Tried(last.settings(), last.schedule(), !answers, last.due());
+        }
+        TraefikProbeRateLimiter budget = edges.budgets().ofHost(address);
+        HopProbeSchedule schedule = last.schedule()
+                .after(answers ? new ClientIpForwardingProbe(address, budget).ofPassedPort(port.number()) : Optional.empty(), true);
+        Duration pause =
+                Collections.max(List.of(schedule.pause(question.quiet()), budget.spend(TraefikProbeRateLimiter.Cost.LIGHT)));
+        return new Tried(question.settings(), schedule, !answers, Deadline.after(pause));
+    }
+}

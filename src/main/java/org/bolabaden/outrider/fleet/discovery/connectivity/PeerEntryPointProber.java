@@ -1,0 +1,101 @@
+package org.bolabaden.outrider.fleet.discovery.connectivity;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/**
+ * Tests the hops to the other nodes' entry points, each when its {@link HopProbeSchedule} says so. An edge that the {@link
+ * TraefikReachabilityMonitor} finds down is not tested, and is tested at once when it is back. It blocks, and is not thread-safe.
+ */
+public final class PeerEntryPointProber {
+    private final TraefikReachabilityMonitor edges;
+    private final Map<NodeEntryPoint, Watched> watched = new TreeMap<>();
+
+    /**
+     * The inputs of the connection test for one entry point. When they change, the test is repeated at once.
+     *
+     * @param address where the entry point is
+     * @param settings a text that changes with the entry point's reported settings; empty if the node has no routers
+     *     for tests
+     * @param wantsProxy whether both nodes are set up for the PROXY hop
+     * @param quiet whether the node's Traefik logs nothing for a try
+     */
+    public record Request(Endpoint address, Optional<String> settings, boolean wantsProxy, boolean quiet) {}
+
+    private record Watched(Optional<Request> question, HopProbeSchedule schedule, boolean wasDown, Deadline due) {}
+
+    /** Starts with the connection test results that an earlier process saved. */
+    public PeerEntryPointProber(Map<NodeEntryPoint, HopProbeResult> known, TraefikReachabilityMonitor edges) {
+        this.edges = edges;
+        known.forEach((entryPoint, result) -> watched.put(
+                entryPoint,
+                new Watched(Optional.empty(), HopProbeSchedule.of(Optional.of(result)), false, Deadline.now())));
+    }
+
+    /**
+     * Runs the due connection tests for the given entry points, and returns the result in force for each. Forgets all
+     * other entry points.
+     */
+    public Map<NodeEntryPoint, HopProbeResult> run(Map<NodeEntryPoint, Request> questions) {
+        watched.keySet().retainAll(questions.keySet());
+        questions.forEach((entryPoint, question) ->
+                watched.put(entryPoint, next(Optional.ofNullable(watched.get(entryPoint)), question)));
+        Map<NodeEntryPoint, HopProbeResult> results = new TreeMap<>();
+        watched.forEach(
+                (entryPoint, one) -> one.schedule().result().ifPresent(result -> results.put(entryPoint, result)));
+        return results;
+    }
+
+    /** Returns true if no entry point has missed its last test. */
+    public boolean allPass() {
+        return watched.values().stream()
+                .allMatch(one -> !one.wasDown() && one.schedule().misses() == 0);
+    }
+
+    /** Returns the time until the next connection test is due. */
+    public Duration pause() {
+        return watched.values().stream()
+                .map(one -> one.due().remaining())
+                .min(Comparator.naturalOrder())
+                .orElse(Duration.ofNanos(Long.MAX_VALUE));
+    }
+
+    private Watched next(Optional<Watched> before, Request question) {
+        boolean down = edges.state(question.address()).isDown();
+        Watched same = before.filter(last -> last.question().equals(Optional.of(question)))
+                .orElse(null);
+        HopProbeSchedule schedule;
+        if (same == null) {
+            // New settings were read from a running Traefik, so they are newer than what the watcher knows.
+            Optional<HopProbeResult> kept = before.flatMap(
+                            last -> last.schedule().result())
+                    .filter(result -> result.address().equals(question.address()));
+            schedule = tested(HopProbeSchedule.of(kept), question, false);
+        } else if (same.due().hasPassed() || (same.wasDown() && !down)) {
+            schedule = tested(same.schedule(), question, down);
+        } else {
+            // The last test may have failed before the watcher found the edge down.
+            return new Watched(
+                    same.question(), same.schedule(), down && same.schedule().misses() > 0, same.due());
+        }
+        Duration turn = edges.budgets().ofHost(question.address()).spend(TraefikProbeRateLimiter.Cost.LIGHT);
+        Duration pause = Collections.max(List.of(schedule.pause(question.quiet()), turn));
+        return new Watched(Optional.of(question), schedule, down, Deadline.after(pause));
+    }
+
+    private HopProbeSchedule tested(HopProbeSchedule known, Request question, boolean down) {
+        if (question.settings().isEmpty()) {
+            return HopProbeSchedule.of(Optional.of(HopProbeResult.assumed(question.address())));
+        }
+        ClientIpForwardingProbe test = new ClientIpForwardingProbe(question.address(), edges.budgets().ofHost(question.address()));
+        return known.after(down ? Optional.empty() : test.ofEntryPoint(question.wantsProxy()), question.wantsProxy());
+    }
+}

@@ -1,0 +1,38 @@
+package org.bolabaden.outrider.fleet.discovery.connectivity;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
+import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
+
+/**
+ * The check that shows whether a Traefik is at work: a TLS ClientHello that every server refuses with an alert. Unlike
+ * a request, it is in no access log and costs no handshake. Pure.
+ *
+ * @param serverName a host that this Traefik serves, since a user's TCP router may take all other names; empty if none
+ *     is known
+ * @param connectTimeout how long the connection may take
+ * @param answerTimeout how long the answer may take after that
+ */
+public record TlsHelloProbe(Optional<String> serverName, Duration connectTimeout, Duration answerTimeout) {
+    /** Returns the one greeting that notices a fault as soon as either of the two would. */
+    TlsHelloProbe with(TlsHelloProbe other) {
+        return new TlsHelloProbe(
+                serverName.or(other::serverName),
+                Collections.min(List.of(connectTimeout, other.connectTimeout)),
+                Collections.min(List.of(answerTimeout, other.answerTimeout)));
+    }
+
+    Check check(Duration interval) {
+        byte[] hello = ProxyFirstBytesProbe.hello(serverName.orElse(NodeConnectivityTestRouters.SOURCE));
+        return new Check.Tcp(
+                new Check.Common(new Check.Schedule(interval, connectTimeout).patient(answerTimeout)),
+                Optional.of(new EscapedBytes(new String(hello, StandardCharsets.ISO_8859_1))),
+                Optional.empty(),
+                Optional.empty());
+    }
+}

@@ -1,0 +1,267 @@
+package org.bolabaden.outrider.fleet.discovery.connectivity;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiters;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/**
+ * The one watcher of the nodes' edges. Its followers say which edges they need, the probe engine checks each edge once
+ * for all of them at the pace of the most demanding, and they get the resulting {@link TraefikReachability}. Thread-safe, and
+ * never blocks.
+ *
+ * <p>There are two kinds of check. A <i>connection</i>, on which nothing is sent, shows that the network leads to the
+ * edge; detours and dead nodes rest on it. A {@linkplain TlsHelloProbe greeting} shows that Traefik is at work; the
+ * checks of containers and the choice among passed twins rest on it. A greeting that passes stands in for the
+ * connection that is due with it. One that fails does not, because its timeout is the user's.
+ *
+ * <p>The greetings also feed the edges' {@linkplain #budgets budgets}. They never wait for one, because they cost no
+ * signature and find the dead nodes.
+ */
+public final class TraefikReachabilityMonitor {
+    private static final ServiceName CONNECTIONS = new ServiceName("connection.outrider.invalid");
+    private static final ServiceName GREETINGS = new ServiceName("greeting.outrider.invalid");
+    private static final ServiceName PATIENT_GREETINGS = new ServiceName("patient-greeting.outrider.invalid");
+    // An edge that leaves a greeting unanswered for this long hangs. One that answers sooner is only slow.
+    private static final Duration LONGEST_ANSWER = Duration.ofSeconds(5);
+    // The followers set the pace. This interval holds only after a check that no follower has seen.
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    // The check is patient because the probe engine asks only for those whether they may be skipped.
+    private static final Check CONNECTION =
+            new Check.Tcp(new Check.Schedule(INTERVAL, ConnectOutcome.TIMEOUT).patient(Duration.ZERO));
+    // A connection is due this long after the greeting of the same beat, which by then has passed unless the edge is
+    // far away.
+    private static final Duration AFTER_GREETING = Duration.ofMillis(100);
+    private static final Duration STANDS_IN_FOR = AFTER_GREETING.multipliedBy(2);
+
+    private final Supplier<ProbeEngine> engine;
+    private final AlignedSchedule beat =
+            new AlignedSchedule(ThreadLocalRandom.current().nextInt(1 << 20));
+    private final Map<TraefikReachabilityListener, Set<Endpoint>> connecting = new LinkedHashMap<>();
+    private final Map<TraefikReachabilityListener, Map<Endpoint, TlsHelloProbe>> greeting = new LinkedHashMap<>();
+    private final Map<Endpoint, TraefikReachability> states = new HashMap<>();
+    private final Map<Endpoint, Deadline> justGreeted = new HashMap<>();
+    private final TraefikProbeRateLimiters budgets = new TraefikProbeRateLimiters();
+    private final Set<Endpoint> awaited = ConcurrentHashMap.newKeySet();
+    private Map<Endpoint, TlsHelloProbe> greeted = Map.of();
+
+    /**
+     * Creates a watcher, which checks nothing before a follower asks for an edge.
+     *
+     * @param engine its listener must pass on the checks that this watcher {@linkplain #owns owns}
+     */
+    public TraefikReachabilityMonitor(Supplier<ProbeEngine> engine) {
+        this.engine = engine;
+    }
+
+    /** Returns the budgets to which all other requests to the edges are charged. */
+    public TraefikProbeRateLimiters budgets() {
+        return budgets;
+    }
+
+    /** Replaces the edges to which the follower needs connections. Those that are new to it are checked at once. */
+    public synchronized void connectTo(TraefikReachabilityListener follower, Set<Endpoint> edges) {
+        Set<Endpoint> before = connecting.getOrDefault(follower, Set.of());
+        if (!before.equals(edges)) {
+            hasten(CONNECTIONS, before, edges);
+            connecting.put(follower, Set.copyOf(edges));
+            reschedule();
+        }
+    }
+
+    /** Replaces the edges that the follower needs greeted. Those that are new to it are checked at once. */
+    public synchronized void greet(TraefikReachabilityListener follower, Map<Endpoint, TlsHelloProbe> edges) {
+        Map<Endpoint, TlsHelloProbe> before = greeting.getOrDefault(follower, Map.of());
+        if (!before.equals(edges)) {
+            hasten(GREETINGS, before.keySet(), edges.keySet());
+            greeting.put(follower, Map.copyOf(edges));
+            reschedule();
+        }
+    }
+
+    private void reschedule() {
+        Set<Endpoint> connected = new HashSet<>();
+        connecting.values().forEach(connected::addAll);
+        greeted = new HashMap<>();
+        greeting.values().forEach(edges -> edges.forEach((edge, how) -> greeted.merge(edge, how, TlsHelloProbe::with)));
+        states.replaceAll((edge, state) -> state.keeping(connected.contains(edge), greeted.containsKey(edge)));
+        states.values().removeIf(TraefikReachability.UNKNOWN::equals);
+        justGreeted.keySet().retainAll(greeted.keySet());
+        engine.get()
+                .beside(
+                        CONNECTIONS,
+                        connected.stream()
+                                .map(edge -> ProbeOnlyBackend.of(CONNECTIONS, edge, CONNECTION))
+                                .toList());
+        engine.get()
+                .beside(
+                        GREETINGS,
+                        greeted.entrySet().stream()
+                                .map(edge -> ProbeOnlyBackend.of(
+                                        GREETINGS,
+                                        edge.getKey(),
+                                        edge.getValue().check(INTERVAL)))
+                                .toList());
+    }
+
+    /**
+     * Brings forward the checks that a follower joins. It comes before {@link #reschedule}, since the engine starts a new
+     * check at once by itself, and a second one right after would count one failure twice.
+     */
+    private void hasten(ServiceName kind, Set<Endpoint> before, Set<Endpoint> now) {
+        engine.get()
+                .within(
+                        now.stream()
+                                .filter(edge -> !before.contains(edge))
+                                .map(edge -> new BackendId(kind, edge))
+                                .toList(),
+                        Duration.ZERO);
+    }
+
+    /** Returns what is known of an edge, which is nothing unless a follower has asked for it. */
+    public synchronized TraefikReachability state(Endpoint edge) {
+        return states.getOrDefault(edge, TraefikReachability.UNKNOWN);
+    }
+
+    /** Returns the time until other checks with that period are due, so that they share a wake-up with the edges'. */
+    public Duration onBeat(Duration period, Instant from) {
+        return beat.next(period, from);
+    }
+
+    /** Returns true if the probe engine makes this check for this watcher. */
+    public static boolean owns(Backend check) {
+        ServiceName kind = check.id().service();
+        return kind.equals(CONNECTIONS) || kind.equals(GREETINGS) || kind.equals(PATIENT_GREETINGS);
+    }
+
+    /** Skips a due connection if a greeting has just passed, and returns the time until the next one. */
+    public Optional<Duration> skip(Backend check) {
+        if (check.id().service().equals(CONNECTIONS) && wasJustGreeted(check.address())) {
+            return Optional.of(connected(check.address(), ConnectOutcome.ACCEPTED, Instant.now()));
+        }
+        return Optional.empty();
+    }
+
+    private synchronized boolean wasJustGreeted(Endpoint edge) {
+        Deadline until = justGreeted.remove(edge);
+        return until != null && !until.hasPassed();
+    }
+
+    /** Takes the result of one of this watcher's checks, and returns the time from its start to that of the next. */
+    public Duration onResult(Backend check, ProbeResult result) {
+        Endpoint edge = check.address();
+        if (check.id().service().equals(GREETINGS)) {
+            budgets.at(edge).ifPresent(budget -> measure(edge, result, budget));
+            Duration pause = recordGreeting(edge, result).tell();
+            return result.passed() ? beat.next(pause, result.at()) : pause;
+        }
+        return ConnectOutcome.of(result)
+                .map(outcome -> connected(edge, outcome, result.at()))
+                .orElse(INTERVAL);
+    }
+
+    /** Tells the budget of a greeting. Timeouts count only at an edge that is known to answer greetings at all. */
+    private void measure(Endpoint edge, ProbeResult result, TraefikProbeRateLimiter budget) {
+        ProbeResult.Timings took = result.timings();
+        if (took.connect() == 0) {
+            budget.missed();
+            return;
+        }
+        budget.connected(took.connect());
+        long waited = took.total() - took.dns() - 2 * took.connect();
+        if (result.passed()) {
+            budget.answered(waited);
+        } else if (result.failure().filter(FailureReason::isTimeout).isPresent()) {
+            if (state(edge).greetings().everPassed()) {
+                budget.timedOut(waited);
+            }
+            greetPatiently(edge, budget);
+        }
+    }
+
+    /** Finds out whether an edge that has missed the user's timeout answers later. */
+    private synchronized void greetPatiently(Endpoint edge, TraefikProbeRateLimiter budget) {
+        TlsHelloProbe usual = greeted.get(edge);
+        if (usual == null || !awaited.add(edge)) {
+            return;
+        }
+        Check patient = new TlsHelloProbe(usual.serverName(), usual.connectTimeout(), LONGEST_ANSWER).check(INTERVAL);
+        var _ = engine.get()
+                .probeOnce(ProbeOnlyBackend.of(PATIENT_GREETINGS, edge, patient))
+                .whenComplete((result, _) -> {
+                    awaited.remove(edge);
+                    if (result != null && result.passed()) {
+                        measure(edge, result, budget);
+                    }
+                });
+    }
+
+    private Duration connected(Endpoint edge, ConnectOutcome outcome, Instant began) {
+        Duration pause = recordConnection(edge, outcome).tell();
+        // Rules that count quick attempts need them evenly apart, so only a resting edge falls into step.
+        boolean resting = outcome == ConnectOutcome.ACCEPTED && pause.compareTo(INTERVAL) >= 0;
+        return resting ? beat.later(AFTER_GREETING).next(pause, began) : pause;
+    }
+
+    private synchronized News recordConnection(Endpoint edge, ConnectOutcome outcome) {
+        return store(
+                edge,
+                state(edge).afterConnection(outcome),
+                connecting.entrySet().stream()
+                        .filter(one -> one.getValue().contains(edge))
+                        .map(Map.Entry::getKey)
+                        .toList());
+    }
+
+    private synchronized News recordGreeting(Endpoint edge, ProbeResult result) {
+        if (result.passed()) {
+            justGreeted.put(edge, Deadline.after(STANDS_IN_FOR));
+        }
+        return store(
+                edge,
+                state(edge).afterGreeting(result),
+                greeting.entrySet().stream()
+                        .filter(one -> one.getValue().containsKey(edge))
+                        .map(Map.Entry::getKey)
+                        .toList());
+    }
+
+    private News store(Endpoint edge, TraefikReachability state, List<TraefikReachabilityListener> followers) {
+        // A check can end just after its last follower has gone.
+        if (!followers.isEmpty()) {
+            states.put(edge, state);
+        }
+        return new News(edge, state, followers);
+    }
+
+    /** A new state and its followers. They are told outside the watcher's lock, since they call it under their own. */
+    private record News(Endpoint edge, TraefikReachability state, List<TraefikReachabilityListener> followers) {
+        /** Tells the followers, and returns the shortest pause that one of them asks for. */
+        Duration tell() {
+            List<Duration> pauses = new ArrayList<>();
+            followers.forEach(follower -> pauses.add(follower.checked(edge, state)));
+            return pauses.isEmpty() ? INTERVAL : Collections.min(pauses);
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package org.bolabaden.outrider.fleet.discovery.connectivity;
+
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.MachineAddresses;
+import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * Tests whether this node's Traefik hands a connection to HAProxy. Only the entry points for visitors have the router
+ * for that. If the node's private address leads to an internal entry point, they are at another address of this
+ * machine.
+ */
+final class TraefikToHaproxyProbe {
+    private TraefikToHaproxyProbe() {}
+
+    /**
+     * Sends a test connection through Traefik to HAProxy. Returns HTTP if HAProxy answered, NONE if Traefik answered at
+     * no address, and else CLOSED. Blocks.
+     */
+    static ProxyFirstBytesProbe.Reply greetListener(List<Endpoint> edges) {
+        ProxyFirstBytesProbe.Reply found = ProxyFirstBytesProbe.Reply.NONE;
+        Iterator<Endpoint> places = Stream.concat(
+                        edges.stream(), edges.stream().limit(1).flatMap(TraefikToHaproxyProbe::atEveryAddress))
+                .distinct()
+                .iterator();
+        while (places.hasNext()) {
+            Endpoint place = places.next();
+            if (ProxyFirstBytesProbe.greet(place, NodeConnectivityTestRouters.SOURCE) == ProxyFirstBytesProbe.Reply.TLS) {
+                ProxyFirstBytesProbe.Reply reply = ProxyFirstBytesProbe.greet(place, NodeConnectivityTestRouters.LISTENER);
+                if (reply != ProxyFirstBytesProbe.Reply.TLS) {
+                    return reply == ProxyFirstBytesProbe.Reply.HTTP ? reply : ProxyFirstBytesProbe.Reply.CLOSED;
+                }
+                found = ProxyFirstBytesProbe.Reply.CLOSED;
+            }
+        }
+        return found;
+    }
+
+    private static Stream<Endpoint> atEveryAddress(Endpoint edge) {
+        return MachineAddresses.read().all().stream()
+                .filter(address -> !address.isLinkLocalAddress() && !address.isLoopbackAddress())
+                .map(address -> address.getHostAddress().replaceFirst("%.*", ""))
+                .sorted()
+                .map(host -> new Endpoint(host, edge.port()));
+    }
+}

@@ -1,0 +1,48 @@
+package org.bolabaden.outrider.fleet.discovery.localroutes;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
+import org.bolabaden.outrider.fleet.traefik.model.Middleware;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
+
+/**
+ * The guards in front of a router's container, in the form in which the nodes compare their copies. Pure.
+ *
+ * @param passages all ways that the router's requests can take
+ */
+record RouterAccessControls(List<RequestChain> passages) {
+    /** Returns the guards other than address lists, which the nodes compare by their ranges. */
+    List<AccessMiddleware> named() {
+        return guards().filter(one -> !HeaderForwardingPolicy.isList(one))
+                .map(one -> new AccessMiddleware(kind(one), one.name().replaceFirst("@[^@]*$", "")))
+                .toList();
+    }
+
+    /** Returns true if that router of plain HTTP lets a visitor through to the container without a kind of guard that this one has. */
+    boolean isBypassedBy(RouterAccessControls plain) {
+        List<String> lacking = new ArrayList<>(guards().map(RouterAccessControls::kind).toList());
+        plain.guards().map(RouterAccessControls::kind).forEach(lacking::remove);
+        return !lacking.isEmpty() && plain.middlewares().noneMatch(Middleware::redirects);
+    }
+
+    private Stream<Middleware> middlewares() {
+        return passages.stream()
+                .flatMap(passage -> passage.middlewares().stream())
+                .distinct();
+    }
+
+    private Stream<Middleware> guards() {
+        return middlewares().filter(Middleware::guards);
+    }
+
+    private static String kind(Middleware guard) {
+        if (HeaderForwardingPolicy.isList(guard)) {
+            return "ipallowlist";
+        }
+        return guard.type().equals("plugin")
+                ? "plugin " + String.join(" ", guard.settings().keys())
+                : guard.type();
+    }
+}

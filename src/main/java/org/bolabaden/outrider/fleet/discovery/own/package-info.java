@@ -1,9 +1,0 @@
-/**
- * The owner's side of discovery. In come the routers of this node's Traefik; out go the routes that this node offers,
- * and those that stay at home with the reason. {@link org.bolabaden.outrider.fleet.discovery.own.RouterSharingRules} sorts the
- * routers, and {@code HeaderForwardingPolicy} says what each needs of a hop.
- */
-@NullMarked
-package org.bolabaden.outrider.fleet.discovery.own;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,142 @@
+package org.bolabaden.outrider.fleet.peers.auth;
+
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/**
+ * Decides how a request to one peer is authenticated, and whether its answer is believed, if a token is configured.
+ * Immutable and pure.
+ *
+ * <p>A peer of this release hands out a nonce, is asked with a proof, and proves itself. Its answer is believed and
+ * carries the next nonce. A peer of an earlier release hands out no nonce and wants the plain token. The token is sent,
+ * and the answer believed, only if {@code trusted} is true: over TLS with a verified certificate, or to an address from
+ * which the token has just come. Any other server counts as a stranger and is sent no secret.
+ *
+ * @param nonce the nonce that the peer handed out last; empty if it gave none or runs an earlier release
+ * @param earlier true if the peer ran an earlier release when it last answered
+ */
+public record PeerAuthHandshake(Optional<String> nonce, boolean earlier) {
+    /** The state before the first request to a peer. */
+    public static final PeerAuthHandshake NEW = new PeerAuthHandshake(Optional.empty(), false);
+
+    private static final int OK = 200;
+    private static final int NOT_MODIFIED = 304;
+    private static final int NOT_AUTHORIZED = 401;
+    static final String OTHER_TOKEN =
+            "HTTP 401: the peer requires the token in its peers.token_file, which must be the same on all nodes";
+    static final String WITHHELD =
+            "HTTP 401: the peer wants the raw token, as earlier Outrider releases do, but has not"
+                    + " authenticated to this node, so the token is not sent: upgrade Outrider there, or reach it by https";
+    static final String UNPROVEN =
+            "its answer does not prove that it knows the token of peers.token_file, so it may come from"
+                    + " another machine: set the same token on that peer";
+
+    /** The credentials that a request to a peer carries. */
+    public sealed interface Ask {
+        /** The request carries no credentials, and serves to get a nonce. */
+        record Plain() implements Ask {}
+
+        /** The request carries a proof of the token. */
+        record Proof(PeerRequestNonces question) implements Ask {}
+
+        /** The request carries the plain token. */
+        record Token() implements Ask {}
+    }
+
+    /**
+     * A peer's reply.
+     *
+     * @param nonce the nonce that the peer handed out with a refusal
+     * @param proof the proof that came with a good answer
+     * @param tag the header {@code ETag}
+     * @param body must wrap a whole array
+     */
+    public record Reply(
+            int status,
+            Optional<String> nonce,
+            Optional<AuthenticationInfoHeader> proof,
+            String tag,
+            ByteBuffer body) {}
+
+    /** The decision that follows from a peer's reply. */
+    public sealed interface Step {
+        /** The state of the handshake for the next request. */
+        PeerAuthHandshake next();
+
+        /** The request is repeated once, with these credentials. */
+        record Again(PeerAuthHandshake next, Ask ask) implements Step {}
+
+        /**
+         * The reply counts as the peer's answer, whatever its status.
+         *
+         * @param byToken true if the peer was sent the plain token
+         */
+        record Taken(PeerAuthHandshake next, boolean byToken) implements Step {}
+
+        /** The reply is rejected: it may come from a stranger, or the peer does not accept this node's token. */
+        record Refused(PeerAuthHandshake next, String why) implements Step {}
+    }
+
+    /**
+     * The inputs for authenticating one request to a peer: its name, the key derived from the shared token, and a
+     * random value.
+     */
+    public record Call(String node, PeerHmacKey key, String random) {
+        private Ask.Proof with(String nonce) {
+            return new Ask.Proof(new PeerRequestNonces(node, nonce, random));
+        }
+    }
+
+    /** Returns the credentials for the first try of a request. */
+    public Ask first(Call call, boolean trusted) {
+        if (earlier && trusted) {
+            return new Ask.Token();
+        }
+        return nonce.<Ask>map(call::with).orElseGet(Ask.Plain::new);
+    }
+
+    /**
+     * Decides what follows from a peer's reply.
+     *
+     * @param again true if the request was already repeated, which happens only once
+     * @param trusted true if the plain token may be sent to the peer now
+     */
+    public Step after(Ask asked, Reply reply, Call call, boolean again, boolean trusted) {
+        if (asked instanceof Ask.Proof(PeerRequestNonces question) && isProven(reply, question, call.key())) {
+            Optional<String> following = reply.proof().map(AuthenticationInfoHeader::nonce);
+            return new Step.Taken(new PeerAuthHandshake(following, false), false);
+        }
+        Optional<String> fresh = reply.nonce().or(() -> reply.proof().map(AuthenticationInfoHeader::nonce));
+        if (fresh.isPresent()) {
+            PeerAuthHandshake next = new PeerAuthHandshake(fresh, false);
+            // If the peer hands out the nonce that was just used, it refused the proof and not the nonce, so a second
+            // try is useless.
+            boolean known = asked instanceof Ask.Proof(PeerRequestNonces question)
+                    && question.nonce().equals(fresh.get());
+            return again || known
+                    ? new Step.Refused(next, reply.status() == NOT_AUTHORIZED ? OTHER_TOKEN : UNPROVEN)
+                    : new Step.Again(next, call.with(fresh.get()));
+        }
+        if (reply.status() == NOT_AUTHORIZED) {
+            PeerAuthHandshake next = new PeerAuthHandshake(Optional.empty(), true);
+            return asked instanceof Ask.Token
+                    ? new Step.Refused(next, OTHER_TOKEN)
+                    : trusted && !again ? new Step.Again(next, new Ask.Token()) : new Step.Refused(next, WITHHELD);
+        }
+        boolean good = reply.status() == OK || reply.status() == NOT_MODIFIED;
+        return good && !trusted ? new Step.Refused(this, UNPROVEN) : new Step.Taken(this, asked instanceof Ask.Token);
+    }
+
+    private static boolean isProven(Reply reply, PeerRequestNonces question, PeerHmacKey key) {
+        return reply.proof()
+                .flatMap(AuthenticationInfoHeader::proof)
+                .filter(proof -> PeerHmacKey.isSame(
+                        key.proofOf(
+                                question,
+                                reply.status(),
+                                reply.tag(),
+                                reply.body().array()),
+                        proof))
+                .isPresent();
+    }
+}

@@ -1,0 +1,176 @@
+package org.bolabaden.outrider.health.ratelimit;
+
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import org.bolabaden.outrider.support.observe.ObservableValue;
+
+/**
+ * The one budget for all that this node asks of one edge. Thread-safe, and never blocks.
+ *
+ * <p>A proxy signs a handshake even if its client has left. Checks that time out and are repeated can therefore keep a
+ * proxy overloaded for ever. Two limits prevent that:
+ *
+ * <ul>
+ *   <li>Only a {@linkplain #window few} handshakes are under way at once, so a visitor never waits behind many.
+ *   <li>When the edge keeps a connection waiting, all requests take {@linkplain #spend turns}, with a pause of twice
+ *       that wait between them. The pause halves every two seconds, and shrinks with each prompt answer. A prompt edge
+ *       has no pause.
+ * </ul>
+ *
+ * <p>Waits are counted without the round trips and without the application's time for a page. A distant node or a
+ * slow application thus shrinks no budget.
+ */
+public final class TraefikProbeRateLimiter {
+    // A Traefik that has used up its CPU quota stands still for less than 100 ms. A longer wait is a queue.
+    private static final long QUEUED = Duration.ofMillis(150).toNanos();
+    // Visitors notice such a wait, and it is near the default timeout of a check.
+    private static final long LATE = Duration.ofMillis(400).toNanos();
+    private static final long LONGEST_PAUSE = Duration.ofSeconds(2).toNanos();
+    private static final long SHORTEST_PAUSE = Duration.ofMillis(10).toNanos();
+    private static final long LONGEST_WAIT = Duration.ofSeconds(3).toNanos();
+    private static final long HALF_LIFE = Duration.ofSeconds(2).toNanos();
+    private static final double AFTER_PROMPT_ANSWER = 0.8;
+    // A late answer or a timeout counts for this long, which covers the pause between two greetings and a late answer.
+    private static final long MEMORY = Duration.ofSeconds(8).toNanos();
+    private static final int LATE_ANSWERS_UNTIL_SLOW = 3;
+    private static final int MIN_WINDOW = 2;
+    private static final int WIDEST_WINDOW = 32;
+    // A handshake takes two round trips. One more place for each 10 ms of a round trip allows 50 handshakes a second.
+    private static final long ROUND_TRIP_PER_PLACE = Duration.ofMillis(10).toNanos();
+
+    private final LongSupplier nanoTime;
+    private final ObservableValue<Long> lateAt;
+    private double pause;
+    private long pauseSince;
+    private long nextTurn;
+    private long roundTrip;
+    private boolean unreachable;
+    private long lastAnswer;
+    private long lastTimeout;
+    private int lateAnswers;
+
+    /** What a request costs the edge. */
+    public enum Cost {
+        /** A new TLS connection, for which the edge computes a signature. */
+        HANDSHAKE(1),
+        /** A poll of the API, or a test that needs no signature. */
+        LIGHT(0.25);
+
+        private final double turns;
+
+        Cost(double turns) {
+            this.turns = turns;
+        }
+    }
+
+    /** Creates the budget of an edge of which nothing is known. */
+    public TraefikProbeRateLimiter(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        long longAgo = nanoTime.getAsLong() - MEMORY;
+        pauseSince = longAgo;
+        nextTurn = longAgo;
+        lastAnswer = longAgo;
+        lateAt = new ObservableValue<>(longAgo);
+        lastTimeout = longAgo;
+    }
+
+    /**
+     * Counts a request, and returns how long its caller must wait before it makes the next. Callers that wait so get
+     * their turns in the order in which they came.
+     */
+    public synchronized Duration spend(Cost cost) {
+        long now = nanoTime.getAsLong();
+        long share = (long) (pause(now) * cost.turns);
+        long wait = share == 0 ? 0 : Math.min(Math.max(0, nextTurn - now) + share, LONGEST_WAIT);
+        nextTurn = now + wait;
+        return Duration.ofNanos(wait);
+    }
+
+    /** Returns how many handshakes may be under way at once. */
+    public synchronized int window() {
+        return (int) Math.min(MIN_WINDOW + roundTrip / ROUND_TRIP_PER_PLACE, WIDEST_WINDOW);
+    }
+
+    /** Returns the nanoseconds that the last connect has taken. */
+    public synchronized long roundTrip() {
+        return roundTrip;
+    }
+
+    /** Records that the edge has taken a connection after that many nanoseconds. */
+    public synchronized void connected(long nanos) {
+        roundTrip = nanos;
+        unreachable = false;
+    }
+
+    /** Records that the edge has taken no connection. */
+    public synchronized void missed() {
+        unreachable = true;
+    }
+
+    /** Records an answer for which the edge needed that many nanoseconds of its own. */
+    public synchronized void answered(long waited) {
+        long now = nanoTime.getAsLong();
+        lastAnswer = now;
+        if (waited < QUEUED) {
+            setPause(pause(now) * AFTER_PROMPT_ANSWER, now);
+            return;
+        }
+        shrink(waited, now);
+        if (waited >= LATE) {
+            // Answers that have waited together count once, so that one stop of a proxy does not make it slow.
+            boolean separate = now - waited - lateAt.get() >= 0;
+            lateAnswers = answersLate() ? Math.min(lateAnswers + (separate ? 1 : 0), LATE_ANSWERS_UNTIL_SLOW) : 1;
+            lateAt.set(now);
+        }
+    }
+
+    /** Records that the edge has left a connection without an answer for that many nanoseconds. */
+    public synchronized void timedOut(long waited) {
+        if (waited >= QUEUED) {
+            lastTimeout = nanoTime.getAsLong();
+            shrink(waited, lastTimeout);
+        }
+    }
+
+    /** Returns true if the last attempt to connect has failed. Further attempts cost the edge nothing. */
+    public synchronized boolean isUnreachable() {
+        return unreachable;
+    }
+
+    /** Returns true if the edge has answered any connection within that many nanoseconds. */
+    public synchronized boolean hasAnsweredWithin(long nanos) {
+        return nanoTime.getAsLong() - lastAnswer < Math.min(nanos, MEMORY);
+    }
+
+    /** Returns true if the edge has lately answered late. A timeout there does not show that it hangs. */
+    public synchronized boolean answersLate() {
+        return !unreachable && nanoTime.getAsLong() - lateAt.get() < MEMORY;
+    }
+
+    /** Returns true if the edge answers late or not at all, which explains a request that got no answer. */
+    public synchronized boolean isBehind() {
+        return answersLate() || speed() == RecentTraefikLatency.STALLED;
+    }
+
+    public synchronized RecentTraefikLatency speed() {
+        if (answersLate() && lateAnswers >= LATE_ANSWERS_UNTIL_SLOW) {
+            return RecentTraefikLatency.SLOW;
+        }
+        boolean unanswered = lastTimeout - lastAnswer > 0 && nanoTime.getAsLong() - lastTimeout < MEMORY;
+        return unanswered && !unreachable ? RecentTraefikLatency.STALLED : RecentTraefikLatency.PROMPT;
+    }
+
+    private void shrink(long waited, long now) {
+        setPause(Math.max(pause(now), Math.min(2.0 * waited, (double) LONGEST_PAUSE)), now);
+    }
+
+    private void setPause(double nanos, long now) {
+        pause = nanos;
+        pauseSince = now;
+    }
+
+    private double pause(long now) {
+        double left = pause == 0 ? 0 : pause * Math.pow(2, (double) (pauseSince - now) / HALF_LIFE);
+        return left < SHORTEST_PAUSE ? 0 : left;
+    }
+}

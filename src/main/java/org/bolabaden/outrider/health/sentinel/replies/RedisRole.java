@@ -1,0 +1,35 @@
+package org.bolabaden.outrider.health.sentinel.replies;
+
+import java.util.Optional;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * A Redis server's answer to {@code ROLE}. It proves nothing alone: a former primary that returns says master for 10 s.
+ */
+public sealed interface RedisRole {
+    /**
+     * The server is a primary and takes writes.
+     *
+     * @param offsets its replication offsets; empty if unknown
+     */
+    record Master(Optional<Offsets> offsets) implements RedisRole {
+        public Master() {
+            this(Optional.empty());
+        }
+    }
+
+    /**
+     * How far a primary's replication has come, in bytes.
+     *
+     * @param acknowledged the offset of the replica that is furthest; -1 if no replica is connected
+     */
+    record Offsets(long written, long acknowledged) {}
+
+    /**
+     * The server is a replica.
+     *
+     * @param of its primary; spelled as in the registry if that server is a listed backend
+     * @param linked whether it is connected to its primary
+     */
+    record Replica(Endpoint of, boolean linked) implements RedisRole {}
+}

@@ -1,0 +1,93 @@
+package org.bolabaden.outrider.report.api.agentcheck;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.support.observe.PrintableText;
+
+/**
+ * Makes the reply to a remote HAProxy's {@code agent-check}, in the syntax that HAProxy's configuration manual defines.
+ *
+ * <p>A server that takes no new sessions gets a weight of 0 %. The words {@code drain} and {@code ready} are avoided,
+ * because they would end maintenance that an operator has set by hand on that HAProxy.
+ */
+public final class AgentCheckReply {
+    private static final int WHOLE = 100;
+    private static final int LONGEST_REASON = 200;
+    // In the reply to an agent check, "ready" ends a server's drain in HAProxy, but also maintenance set by hand.
+    private static final String READY = "ready ";
+
+    private AgentCheckReply() {}
+
+    /**
+     * Returns the reply to an agent check.
+     *
+     * @param question the check's {@code agent-send} text: {@code SERVICE/HOST:PORT}, a node, or nothing for this node
+     * @param legacyDrains drains that have ended, for which an earlier release sent "drain" to HAProxy
+     * @return empty if there is no reply; HAProxy then leaves its server as it is
+     */
+    public static Optional<String> to(String question, NodeName self, Plan plan, Drains drains, Drains legacyDrains) {
+        String asked = question.strip();
+        if (asked.indexOf('/') >= 0) {
+            return plan.services().values().stream()
+                    .flatMap(service -> service.servers().stream()
+                            .filter(server -> server.backend().id().toString().equalsIgnoreCase(asked))
+                            .map(server -> of(
+                                    server,
+                                    legacyDrains
+                                            .covering(service.service(), server.backend())
+                                            .isPresent())))
+                    .findFirst();
+        }
+        String node = asked.isEmpty() ? self.value() : asked;
+        boolean known = node.equalsIgnoreCase(self.value()) || servers(plan).anyMatch(server -> isOn(server, node));
+        return known
+                ? Optional.of(isDrained(node, drains) ? up(0, false) : up(WHOLE, isDrained(node, legacyDrains)))
+                : Optional.empty();
+    }
+
+    private static Stream<ServerPlan> servers(Plan plan) {
+        return plan.services().values().stream().flatMap(service -> service.servers().stream());
+    }
+
+    private static boolean isOn(ServerPlan server, String node) {
+        return server.backend().node().value().equalsIgnoreCase(node);
+    }
+
+    private static boolean isDrained(String node, Drains drains) {
+        return drains.all().stream()
+                .anyMatch(drain -> drain.target() instanceof DrainTarget.OfNode of
+                        && of.node().value().equalsIgnoreCase(node));
+    }
+
+    private static String up(long share, boolean ready) {
+        return (ready ? READY : "") + "up " + share + "%\n";
+    }
+
+    private static String of(ServerPlan server, boolean ready) {
+        return switch (server.admin()) {
+            case DRAIN -> up(0, false);
+            case MAINT -> "down #" + line(server.reason()) + "\n";
+            case READY -> up(share(server), ready);
+        };
+    }
+
+    /** The reason must be one line, because a line break would begin another reply. */
+    private static String line(String reason) {
+        return PrintableText.line(reason, LONGEST_REASON);
+    }
+
+    private static long share(ServerPlan server) {
+        if (server.share().isPresent()) {
+            return server.share().get().percent().points();
+        }
+        int full = server.backend().weight().value();
+        return full == 0
+                ? WHOLE
+                : Math.clamp(Math.round(WHOLE * (double) server.weight().value() / full), 0, WHOLE);
+    }
+}

@@ -1,0 +1,83 @@
+package org.bolabaden.outrider.report.api.agentcheck;
+
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetServer;
+import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.NetSocket;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.observe.Event;
+
+/**
+ * Answers the {@code agent-check} of remote HAProxy instances, so that a load balancer in front follows this node's
+ * drains. On each connection the client sends at most one line that names the target, and gets one line back.
+ */
+public final class AgentCheckServer implements AutoCloseable {
+    // The wait for the client's line is short: a client either sends it right after connecting, or sends none and waits
+    // for the reply.
+    private static final long QUESTION_MILLIS = 100;
+    private static final int LONGEST_QUESTION = 512;
+    private static final int IDLE_SECONDS = 5;
+
+    private final Vertx vertx;
+    private final QueryableStages stages;
+    private final LegacyDrainMigration earlier;
+    private final NetServer server;
+
+    private AgentCheckServer(Vertx vertx, QueryableStages stages) {
+        this.vertx = vertx;
+        this.stages = stages;
+        this.earlier = LegacyDrainMigration.at(
+                stages.settings().stateDir(), stages.drains().inForce());
+        this.server = vertx.createNetServer(
+                        new NetServerOptions().setIdleTimeout(IDLE_SECONDS).setIdleTimeoutUnit(TimeUnit.SECONDS))
+                .connectHandler(this::asked);
+    }
+
+    /** Starts to listen. If the port is taken, an event reports it and the rest of the sidecar carries on. */
+    public static AgentCheckServer start(Vertx vertx, Endpoint listen, QueryableStages stages) {
+        AgentCheckServer check = new AgentCheckServer(vertx, stages);
+        check.server
+                .listen(listen.port(), listen.host())
+                .onFailure(taken -> stages.events()
+                        .emit(Event.warn("agent_check_failed")
+                                .reason("api.agent_check: cannot listen on " + listen + ": " + taken.getMessage()
+                                        + "; free that port and restart Outrider")));
+        return check;
+    }
+
+    private void asked(NetSocket socket) {
+        Buffer question = Buffer.buffer();
+        long silence = vertx.setTimer(QUESTION_MILLIS, none -> answer(socket, question));
+        socket.exceptionHandler(gone -> vertx.cancelTimer(silence));
+        socket.closeHandler(gone -> vertx.cancelTimer(silence));
+        socket.handler(part -> {
+            question.appendBuffer(part, 0, Math.min(part.length(), LONGEST_QUESTION - question.length()));
+            boolean whole = question.toString(StandardCharsets.UTF_8).indexOf('\n') >= 0;
+            if ((whole || question.length() >= LONGEST_QUESTION) && vertx.cancelTimer(silence)) {
+                answer(socket, question);
+            }
+        });
+    }
+
+    private void answer(NetSocket socket, Buffer question) {
+        Drains drains = stages.drains().inForce();
+        AgentCheckReply.to(
+                        question.toString(StandardCharsets.UTF_8),
+                        stages.settings().node(),
+                        stages.plan(),
+                        drains,
+                        earlier.over(drains, Instant.now()))
+                .ifPresentOrElse(words -> socket.write(words).onComplete(done -> socket.close()), () -> socket.close());
+    }
+
+    @Override
+    public void close() {
+        server.close();
+    }
+}

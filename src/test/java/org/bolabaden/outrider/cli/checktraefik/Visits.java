@@ -1,0 +1,106 @@
+package org.bolabaden.outrider.cli.checktraefik;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** What one visitor was answered, phase by phase. */
+final class Visits {
+    private static final String NO_ANSWER = "no answer: ";
+
+    private final Visitor visitor;
+    private final Loopback network;
+    private final Map<Phase, Map<String, Integer>> answers = new EnumMap<>(Phase.class);
+
+    Visits(Visitor visitor, Loopback network) {
+        this.visitor = visitor;
+        this.network = network;
+    }
+
+    /** Fails unless that many questions are answered as the set-up promises; what is asked here is not counted. */
+    void areAsExpected(int questions) {
+        Set<String> seen = new TreeSet<>();
+        for (int i = 0; i < questions; i++) {
+            seen.add(ask());
+        }
+        assertThat(visitor.expects(seen))
+                .as("%s: %s, expected %s", visitor.question(), seen, visitor.answers())
+                .isTrue();
+    }
+
+    void ask(Phase phase) {
+        String answer = ask();
+        synchronized (this) {
+            answers.computeIfAbsent(phase, p -> new TreeMap<>()).merge(answer, 1, Integer::sum);
+        }
+    }
+
+    private String ask() {
+        try {
+            return visitor.question().ask(network);
+        } catch (IOException failed) {
+            return NO_ANSWER + failed;
+        }
+    }
+
+    synchronized int requests(Phase phase) {
+        return answers.getOrDefault(phase, Map.of()).values().stream()
+                .mapToInt(Integer::intValue)
+                .sum();
+    }
+
+    int requests() {
+        return Arrays.stream(Phase.values()).mapToInt(this::requests).sum();
+    }
+
+    /** Counts the requests that got no answer or a 5xx status. */
+    synchronized int failed() {
+        return answers.values().stream()
+                .flatMap(phase -> phase.entrySet().stream())
+                .filter(answer -> isFailure(answer.getKey()))
+                .mapToInt(Map.Entry::getValue)
+                .sum();
+    }
+
+    /**
+     * Counts the answers that never occurred before Outrider's first start. If a backend that served then gets no
+     * requests in a phase, its missing share counts instead, where that is larger.
+     */
+    synchronized int different() {
+        Set<String> before = answers.getOrDefault(Phase.BEFORE, Map.of()).keySet();
+        return answers.values().stream()
+                .mapToInt(phase -> Math.max(others(phase, before), missed(phase, before)))
+                .sum();
+    }
+
+    private static int others(Map<String, Integer> phase, Set<String> before) {
+        return phase.entrySet().stream()
+                .filter(answer -> !before.contains(answer.getKey()) && !isFailure(answer.getKey()))
+                .mapToInt(Map.Entry::getValue)
+                .sum();
+    }
+
+    private static int missed(Map<String, Integer> phase, Set<String> before) {
+        int answered = phase.entrySet().stream()
+                .filter(answer -> !isFailure(answer.getKey()))
+                .mapToInt(Map.Entry::getValue)
+                .sum();
+        long idle = before.stream().filter(one -> !phase.containsKey(one)).count();
+        return (int) Math.ceilDiv(answered * idle, Math.max(1, before.size()));
+    }
+
+    private static boolean isFailure(String answer) {
+        return answer.startsWith(NO_ANSWER) || answer.startsWith("5");
+    }
+
+    @Override
+    public synchronized String toString() {
+        return visitor.question() + ": " + answers;
+    }
+}

@@ -1,0 +1,284 @@
+package org.bolabaden.outrider.config.distribution.replication;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.bolabaden.outrider.config.distribution.replication.ListedFleet.Planted;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.ObservedNodeAddresses;
+import org.bolabaden.outrider.config.registry.PeerList;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.RegistryVersion;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.running.RegistryChangeGuard;
+import org.bolabaden.outrider.config.registry.running.RegistryHistory;
+import org.bolabaden.outrider.config.registry.running.RegistryReloadStage;
+import org.bolabaden.outrider.config.registry.running.SuspiciousChange;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.fleet.peers.CallingPeerInfo;
+import org.bolabaden.outrider.fleet.peers.Membership;
+import org.bolabaden.outrider.fleet.peers.NodeReport;
+import org.bolabaden.outrider.fleet.peers.PeerAdmission;
+import org.bolabaden.outrider.fleet.peers.Peers;
+import org.bolabaden.outrider.health.drain.LocalDrains;
+import org.bolabaden.outrider.health.verdicts.BackendStatusSummary;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.files.DirectoryListing;
+import org.bolabaden.outrider.support.observe.Event;
+
+/**
+ * A node with real files, and with the product's stages for the registry, the editions and the membership. Calls between two such nodes
+ * stand in for HTTP, and {@link #round} for the threads.
+ */
+final class ListedNode implements ReplicationPeers {
+    final NodeName name;
+    final List<Event> events = new ArrayList<>();
+    final ConfigurationDirectory files;
+    String address;
+    /** A node of an earlier release holds no change of the nodes, admits every caller, and polls without a name. */
+    boolean earlier;
+
+    /** The address from which its calls leave, if that is not the one at which it listens. */
+    Optional<String> callsFrom = Optional.empty();
+
+    private final ListedFleet fleet;
+    private final Path etc;
+    private final Path state;
+    private boolean running;
+    private Peers peers;
+    private Membership membership;
+    private RegistryReloadStage registry;
+    private RegistryReplicationStage editions;
+
+    ListedNode(ListedFleet fleet, Path directory, String name, String address, String services) throws IOException {
+        this.fleet = fleet;
+        this.name = new NodeName(name);
+        this.address = address;
+        etc = Files.createDirectories(directory.resolve("etc"));
+        state = Files.createDirectories(directory.resolve("state"));
+        Files.writeString(etc.resolve("watcher.yaml"), "node: " + name + "\nstate_dir: " + state + "\n");
+        files = new ConfigurationDirectory(etc, Map.of());
+        save(services);
+    }
+
+    /** Starts Outrider, unless it has neither usable files nor an earlier registry. */
+    void start() {
+        try {
+            NodeSettings settings = files.settings();
+            peers = Peers.NONE;
+            membership = new Membership(
+                    settings,
+                    state,
+                    new Membership.Inputs(() -> peers, () -> Set.of(address), Runnable::run, () -> {}),
+                    events::add,
+                    fleet::now);
+            LocalRegistryReplica replica = new LocalRegistryReplica(files, state);
+            RegistryChangeGuard guard = earlier || fleet.has(Planted.NOTHING_IS_HELD)
+                    ? RegistryChangeGuard.NONE
+                    : new HarmfulEditGuard(replica, () -> true, membership::known);
+            registry = new RegistryReloadStage(
+                    files,
+                    new RegistryHistory(files, state, events::add),
+                    fleet::now,
+                    events::add,
+                    new RegistryReloadStage.Start(settings, Optional.empty(), false, guard),
+                    Runnable::run);
+            editions = new RegistryReplicationStage(
+                    files, replica, registry, () -> true, this, write -> reload(write.getAsBoolean()), events::add);
+            running = true;
+            configure(registry.running());
+        } catch (ConfigurationException nothingToRun) {
+            running = false;
+        }
+    }
+
+    void kill() {
+        running = false;
+    }
+
+    void loseState() throws IOException {
+        kill();
+        DirectoryListing.delete(state);
+        Files.createDirectories(state);
+    }
+
+    boolean isRunning() {
+        return running;
+    }
+
+    void save(String text) throws IOException {
+        Files.writeString(etc.resolve("services.yaml"), text);
+        reload(false);
+    }
+
+    String text() throws IOException {
+        return Files.readString(etc.resolve("services.yaml"));
+    }
+
+    void reload(boolean allowShrink) {
+        if (running) {
+            registry.reload(allowShrink).ifPresent(this::configure);
+        }
+    }
+
+    private void configure(Configuration now) {
+        membership.configure(now);
+        peers = peers.following(PeerList.of(now.settings(), now.registry()), Map.of(), false, fleet.now());
+    }
+
+    /** Polls each peer once, and gives the editions one turn. */
+    void round() throws InterruptedException {
+        if (running) {
+            List.copyOf(peers.members()).forEach(peer -> poll(peer.node(), peer.url()));
+            membership.tidy();
+            if (registry.isHeld()) {
+                reload(false);
+            }
+            editions.turn();
+        }
+    }
+
+    private void poll(NodeName peer, URI url) {
+        Optional<ListedNode> asked = fleet.reached(this, url.getHost());
+        PeerAdmission admission = asked.map(this::admissionAt).orElse(PeerAdmission.UNLISTED);
+        if (asked.isEmpty() || !asked.get().name.couldBe(peer)) {
+            peers = peers.failed(peer, "no answer", fleet.now());
+        } else if (admission == PeerAdmission.REMOVED) {
+            membership.toldRemoved(peer);
+            peers = peers.failed(peer, admission.refusal(), fleet.now());
+        } else {
+            NodeReport report = asked.get().report();
+            peers = peers.answered(peer, Optional.of(report), fleet.now());
+            membership.answered(peer, report);
+        }
+    }
+
+    private PeerAdmission admissionAt(ListedNode asked) {
+        PeerAdmission admission = asked.membership.admit(CallingPeerInfo.read(
+                earlier ? null : membership.header(editions.edition(), true), callsFrom.orElse(address)));
+        return asked.earlier || fleet.has(Planted.EVERY_CALLER_IS_ADMITTED) ? PeerAdmission.LISTED : admission;
+    }
+
+    private NodeReport report() {
+        return NodeReport.of(
+                        name,
+                        "1",
+                        inForce(),
+                        fleet.now(),
+                        Optional.empty(),
+                        BackendStatusSummary.of(inForce(), Map.of()),
+                        LocalDrains.NONE,
+                        Map.of(),
+                        peers)
+                .withInterfaces(earlier ? Set.of() : membership.ownAddresses())
+                .publishing(editions.edition());
+    }
+
+    @Override
+    public Map<NodeName, RegistryVersion> editions() {
+        Map<NodeName, RegistryVersion> all = new TreeMap<>(membership.editions());
+        if (earlier || fleet.has(Planted.ONLY_POLLED_PEERS_ARE_HEARD)) {
+            all.keySet().removeAll(membership.fetchable().keySet());
+        }
+        return all;
+    }
+
+    @Override
+    public boolean isListed(NodeName node) {
+        return membership.isListed(node) || fleet.has(Planted.REMOVED_NODES_ARE_BELIEVED);
+    }
+
+    @Override
+    public ObservedNodeAddresses known() {
+        return earlier ? ObservedNodeAddresses.NONE : membership.known();
+    }
+
+    @Override
+    public String fetchEdition(NodeName peer) throws IOException {
+        CallingPeerInfo call = membership.fetchable().get(peer);
+        ListedNode asked = fleet.reached(
+                        this, call == null ? peers.of(peer).orElseThrow().url().getHost() : call.source())
+                .orElseThrow(() -> new IOException("no answer"));
+        PeerAdmission admission = admissionAt(asked);
+        if (admission != PeerAdmission.LISTED) {
+            throw new IOException(admission.refusal());
+        }
+        fleet.fetched(this, asked);
+        return asked.offered();
+    }
+
+    private String offered() throws IOException {
+        RegistryVersionBundle own = RegistryVersionCodec.read(editions.textForPeer());
+        VersionAncestry lineage =
+                earlier ? new VersionAncestry(own.lineage().ancestors(), Optional.empty(), false) : own.lineage();
+        return RegistryVersionCodec.write(
+                new RegistryVersionBundle(own.edition(), lineage, own.source(), own.contents(), own.readers()));
+    }
+
+    Registry inForce() {
+        return registry.running().registry();
+    }
+
+    /** The address of each node in the registry in force, by name. */
+    Map<String, String> list() {
+        Map<String, String> list = new HashMap<>();
+        inForce()
+                .nodes()
+                .forEach((node, entry) -> list.put(node.value(), entry.address().orElse("")));
+        return list;
+    }
+
+    boolean lists(ListedNode other) {
+        return list().containsKey(other.name.value()) || list().containsValue(other.address);
+    }
+
+    /** Whether the files are those of the registry in force. */
+    boolean isInStep() {
+        return registry.error().isEmpty();
+    }
+
+    Optional<String> held() {
+        return registry.heldChange().map(SuspiciousChange::why);
+    }
+
+    Optional<String> fault() {
+        return editions.fault();
+    }
+
+    Membership membership() {
+        return membership;
+    }
+
+    List<String> causes() {
+        return membership.causes(fleet.now()).stream().map(Cause::title).toList();
+    }
+
+    List<String> eventNames() {
+        return events.stream().map(Event::name).toList();
+    }
+
+    @Override
+    public String toString() {
+        try {
+            return name
+                    + (running
+                            ? " runs " + new TreeMap<>(list()) + " as " + editions.edition() + " " + held() + fault()
+                                    + causes()
+                            : " is dead")
+                    + ", file: " + text().replace('\n', '|');
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+}

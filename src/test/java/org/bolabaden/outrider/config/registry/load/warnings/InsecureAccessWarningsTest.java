@@ -1,0 +1,109 @@
+package org.bolabaden.outrider.config.registry.load.warnings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
+import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.support.secret.UntrustedWriters;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class InsecureAccessWarningsTest {
+    @TempDir
+    Path directory;
+
+    @Test
+    void withDiscoveryAMissingPeersTokenOpensTheVisitorsToo() throws ConfigurationException {
+        ConfigurationFiles files = new ConfigurationFiles(directory)
+                .with("watcher.yaml", "node: node1", "discovery: {}", "api: {listen: '10.8.0.1:1', token_file: t}")
+                .with("services.yaml", "version: 1", "nodes: {node1: {}, node2: {}}");
+        RegistryDistributionSettings none = new RegistryDistributionSettings(RegistryDistributionSettings.Method.NONE, Optional.empty());
+
+        assertThat(InsecureAccessWarnings.of(files.read().settings(), files.registry(), none))
+                .singleElement()
+                .asString()
+                .contains("peers.token_file", "can drain", "host names", "clients");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "# defaults                                                                       | none |",
+                "api: {listen: '127.0.0.1:1', token_file: t}                                       | git  | registry_may",
+                "registry_may: everything                                                          | git  |",
+                "templates: [{input: 'builtin:haproxy-http', output: a.cfg}]                        | none | haproxy.trusted_proxies",
+                "{templates: [{input: 'builtin:haproxy-http', output: a.cfg}], haproxy: {trusted_proxies: []}} | none |",
+                "registry_may: nothing                                                             | rsync |",
+                "api: {listen: '10.8.0.1:1', token_file: t}                                        | none | peers.token_file",
+                "{api: {listen: '10.8.0.1:1', token_file: t}, peers: {token_file: p}}              | none |",
+                "{api: {listen: '10.8.0.1:1'}, peers: {token_file: p}}                             | none | api.token_file",
+                "api: {token_file: t, read_token_file: r}                                          | none | peers.token_file",
+                "api: {hosts: [status.example.org]}                                                | none | api.token_file"
+            })
+    void whatIsOpenIsNamedAndNothingElse(String watcher, String method, String named) throws ConfigurationException {
+        ConfigurationFiles files = new ConfigurationFiles(directory)
+                .with("watcher.yaml", "node: node1", watcher.startsWith("{") ? "" : watcher)
+                .with("services.yaml", "version: 1", "nodes: {node1: {}, node2: {}}");
+        if (watcher.startsWith("{")) {
+            files.with("watcher.yaml", watcher.replaceFirst("\\{", "{node: node1, "));
+        }
+        RegistryDistributionSettings distribution = new RegistryDistributionSettings(
+                RegistryDistributionSettings.Method.valueOf(method.toUpperCase(java.util.Locale.ROOT)), Optional.empty());
+
+        List<String> lines = InsecureAccessWarnings.of(files.read().settings(), files.registry(), distribution);
+
+        if (named == null) {
+            assertThat(lines).isEmpty();
+        } else {
+            assertThat(lines)
+                    .singleElement()
+                    .asString()
+                    .startsWith(named + ": is not set, ")
+                    .contains("; expected ");
+        }
+    }
+
+    @Test
+    void aPlaceThatOthersMayWriteIsToldOnceWithWhatThatIsEnoughFor() throws ConfigurationException {
+        ConfigurationFiles files = new ConfigurationFiles(directory)
+                .with("watcher.yaml", "api: {token_file: /srv/secrets/token}", "state_dir: /srv/state")
+                .with("services.yaml", "version: 1");
+        UntrustedWriters open = new UntrustedWriters(Path.of("/srv"), "everybody on this machine", "chmod o-w /srv");
+
+        List<String> lines = InsecureAccessWarnings.ofFiles(
+                files.read().settings(),
+                files.registry(),
+                List.of(directory),
+                path -> Optional.of(open).filter(any -> path.startsWith("/srv")));
+
+        assertThat(lines)
+                .containsExactly("api.token_file: /srv can be written by everybody on this machine, which is enough to"
+                        + " replace the secret; expected chmod o-w /srv");
+    }
+
+    @Test
+    void socketsOfHaproxyThatAnybodyMaySpeakToAreNamed() throws ConfigurationException {
+        NodeSettings settings = new ConfigurationFiles(directory)
+                .with("watcher.yaml", "haproxy: {socket: /run/open.sock, master_socket: '127.0.0.1:9999'}")
+                .read()
+                .settings();
+
+        assertThat(InsecureAccessWarnings.ofSockets(settings, socket -> socket.endsWith("open.sock")))
+                .hasSize(2)
+                .first()
+                .asString()
+                .startsWith("haproxy.socket: /run/open.sock is open to everybody on this machine");
+        assertThat(InsecureAccessWarnings.ofSockets(settings, socket -> false))
+                .singleElement()
+                .asString()
+                .startsWith("haproxy.master_socket: 127.0.0.1:9999 is open to everybody who reaches it");
+    }
+}

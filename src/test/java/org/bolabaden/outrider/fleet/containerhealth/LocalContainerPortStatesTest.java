@@ -1,0 +1,174 @@
+package org.bolabaden.outrider.fleet.containerhealth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
+import org.bolabaden.outrider.fleet.docker.services.ContainerServices;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.FailureReason.Kind;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.junit.jupiter.api.Test;
+
+/** What a node concludes from the ports of its own container. */
+class LocalContainerPortStatesTest {
+    private static final Endpoint PORT = new Endpoint("172.18.0.5", 80);
+    private static final Endpoint REPLICA = new Endpoint("172.18.0.6", 80);
+
+    private final LocalContainerPortStates own = new LocalContainerPortStates();
+    private DiscoveredBackend name;
+    private ServicesYamlSection checked = ServicesYamlSection.HTTP;
+    private Instant now = Instant.EPOCH;
+
+    private void given(boolean login, boolean mayWake, Endpoint... ports) {
+        LocalRouteContainer container = new LocalRouteContainer(LocalRouteContainer.Kind.SERVERS, List.of(ports), login, mayWake);
+        name = new DiscoveredBackend(
+                TestBackends.local("shop", "node1", 443)
+                        .with(ContainerServices.check(checked, NodeSettings.HealthChecks.DEFAULT.schedule())),
+                "shop",
+                false,
+                false,
+                Optional.of(container));
+        assertThat(own.follow(List.of(name))).hasSize(ports.length);
+    }
+
+    private ProbeResult result(Optional<Kind> failure, int status) {
+        now = now.plusSeconds(1);
+        return new ProbeResult(
+                now, new ProbeResult.Timings(0, 1, 0, 0, 1), failure.map(FailureReason::new), Optional.empty(), status);
+    }
+
+    private ProbeNeed opens(Endpoint port) {
+        own.seen(port, result(Optional.empty(), 0));
+        return own.advice(name);
+    }
+
+    private ProbeNeed fails(Kind kind) {
+        own.seen(PORT, result(Optional.of(kind), 0));
+        return own.advice(name);
+    }
+
+    private ProbeNeed answers(int status) {
+        own.asking(name);
+        own.answered(name, result(Optional.of(Kind.STATUS).filter(any -> status == 502), status));
+        return own.advice(name);
+    }
+
+    @Test
+    void aPortThatWasNeverReachedLeavesTheVerdictToARequest() {
+        given(false, false, PORT);
+        fails(Kind.CONNECT_TIMEOUT);
+
+        assertThat(fails(Kind.CONNECT_TIMEOUT)).isEqualTo(ProbeNeed.ASK);
+    }
+
+    @Test
+    void aPortThatWasNeverReachedTakesNoContainerBehindALoginOut() {
+        given(true, false, PORT);
+
+        assertThat(fails(Kind.UNREACHABLE)).isEqualTo(ProbeNeed.WELL);
+    }
+
+    @Test
+    void aRefusalAtAHostNameThatWasNeverOpenIsIgnored() {
+        Endpoint named = new Endpoint("wiki", 80);
+        given(true, false, named);
+
+        own.seen(named, result(Optional.of(Kind.REFUSED), 0));
+
+        assertThat(own.advice(name)).isEqualTo(ProbeNeed.WELL);
+    }
+
+    @Test
+    void aPortThatFallsSilentIsDeadAtTheSecondTimeout() {
+        given(false, false, PORT);
+        opens(PORT);
+
+        assertThat(fails(Kind.CONNECT_TIMEOUT)).isEqualTo(ProbeNeed.ASK);
+        assertThat(fails(Kind.CONNECT_TIMEOUT)).isInstanceOf(ProbeNeed.Dead.class);
+    }
+
+    @Test
+    void oneOpenReplicaIsEnough() {
+        given(true, false, PORT, REPLICA);
+        opens(REPLICA);
+
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeNeed.WELL);
+    }
+
+    @Test
+    void aServiceWithoutAHealthyServerIsDeadWhateverItsLoginAnswers() {
+        given(true, true);
+
+        assertThat(answers(401)).isEqualTo(new ProbeNeed.Dead(new FailureReason(Kind.STATUS, "503")));
+    }
+
+    @Test
+    void aWaitingPageShowsThatAContainerSleeps() {
+        given(true, true, PORT);
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeNeed.ASK);
+
+        answers(200);
+
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeNeed.WELL);
+    }
+
+    @Test
+    void aContainerThatRedirectsSleepsOnceTwoRequestsHaveStartedIt() {
+        given(true, true, PORT);
+        for (int waking = 0; waking < 2; waking++) {
+            assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeNeed.ASK);
+            answers(302);
+            opens(PORT);
+        }
+
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeNeed.WELL);
+    }
+
+    @Test
+    void aPortThatStaysClosedBehindALoginIsDeadUntilItOpens() {
+        given(true, true, PORT);
+        fails(Kind.REFUSED);
+        answers(302);
+
+        assertThat(fails(Kind.REFUSED)).isInstanceOf(ProbeNeed.Dead.class);
+        assertThat(opens(PORT)).isEqualTo(ProbeNeed.WELL);
+    }
+
+    @Test
+    void aSleeperThatNoLongerStartsIsDead() {
+        given(true, true, PORT);
+        fails(Kind.REFUSED);
+        answers(200);
+
+        assertThat(answers(502)).isEqualTo(ProbeNeed.ASK);
+        answers(502);
+
+        assertThat(fails(Kind.REFUSED)).isInstanceOf(ProbeNeed.Dead.class);
+    }
+
+    @Test
+    void aContainerThatNoCheckMayAskIsJudgedByItsPort() {
+        checked = ServicesYamlSection.TCP;
+        given(false, false, PORT);
+
+        assertThat(opens(PORT)).isEqualTo(ProbeNeed.WELL);
+        assertThat(fails(Kind.REFUSED)).isInstanceOf(ProbeNeed.Dead.class);
+    }
+
+    @Test
+    void anApplicationWhoseMiddlewareHasLetOutriderInIsNotWokenToSeeWhetherItSleeps() {
+        given(true, true, PORT);
+        opens(PORT);
+        answers(200);
+
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeNeed.WELL);
+    }
+}

@@ -1,0 +1,178 @@
+package org.bolabaden.outrider.fleet.discovery.advertised;
+
+import java.net.InetAddress;
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
+import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
+import org.bolabaden.outrider.fleet.discovery.services.SharedRoutes;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
+import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
+import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
+import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+
+/** Routes as nodes offer them, with good defaults. The fleet has node1 at 10.8.0.1 and node2 at 10.8.0.2. */
+public final class Offers {
+    public static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
+    public static final NodeName HERE = new NodeName("node1");
+    public static final NodeName OTHER = new NodeName("node2");
+    public static final NodeAddresses NODES = new NodeAddresses(
+            Map.of(OTHER, List.of(InetAddress.ofLiteral("10.8.0.2"))), List.of(InetAddress.ofLiteral("10.8.0.1")));
+
+    private Offers() {}
+
+    /** Returns a route for the whole host that has existed for an hour. */
+    public static AdvertisedRoute route(String host) {
+        return route(host, "Host(`" + host + "`)", "app", 8080, NOW.minusSeconds(3600));
+    }
+
+    public static AdvertisedRoute route(String host, String rule, String router, int port, Instant since) {
+        return route(host, rule, router, port, since, rule.length());
+    }
+
+    public static AdvertisedRoute route(String host, String rule, String router, int port, Instant since, int priority) {
+        return new AdvertisedRoute(
+                router + "@docker",
+                router,
+                port,
+                rule,
+                new HostNameOrWildcard(host),
+                !rule.contains("Path"),
+                Optional.of("/"),
+                GuardMiddlewareKind.NONE,
+                false,
+                false,
+                Map.of(EntryPointScheme.HTTPS, new AdvertisedRouter(priority, priority, "", HeaderForwardingRequirements.NONE)),
+                since,
+                Optional.empty());
+    }
+
+    public static AdvertisedRoute since(AdvertisedRoute route, Instant first) {
+        return route(route.host().text(), route.rule(), route.service(), route.port(), first, priority(route));
+    }
+
+    /** Returns the route as one whose copies serve one at a time. */
+    public static AdvertisedRoute inTurn(AdvertisedRoute route, Instant since) {
+        return route.with(ReplicaMode.ONE_AT_A_TIME).since(since);
+    }
+
+    public static int priority(AdvertisedRoute route) {
+        return route.variant(route.mainScheme()).orElseThrow().priority();
+    }
+
+    public static HeaderForwardingRequirements needs(AdvertisedRoute route) {
+        return route.variant(route.mainScheme()).orElseThrow().needs();
+    }
+
+    /** Returns the route with an allow list of these addresses. */
+    public static AdvertisedRoute allowing(AdvertisedRoute route, String... addresses) {
+        return needing(route, HeaderForwardingRequirements.NONE.allowing(List.of(addresses)));
+    }
+
+    public static AdvertisedRoute needing(AdvertisedRoute route, HeaderForwardingRequirements needs) {
+        return route.with(EntryPointScheme.HTTPS, new AdvertisedRouter(priority(route), priority(route), "", needs));
+    }
+
+    /** Returns the route with another priority. */
+    public static AdvertisedRoute ranking(AdvertisedRoute route, int priority) {
+        return route.with(EntryPointScheme.HTTPS, new AdvertisedRouter(priority, priority, "", needs(route)));
+    }
+
+    /** Returns the offers with a router that the node does not share. */
+    public static NodeRouteAdvertisement keeping(NodeRouteAdvertisement said, String host, String rule, int priority) {
+        return with(
+                said,
+                List.of(new NodeRouteAdvertisement.HomeRouter(new HostNameOrWildcard(host), priority, rule, Set.of(EntryPointScheme.HTTPS))),
+                said.facts());
+    }
+
+    /**
+     * Returns the offers with the settings of the node's HTTPS entry point, and whether it has a HAProxy for the hop.
+     */
+    public static NodeRouteAdvertisement telling(NodeRouteAdvertisement said, boolean carries, TraefikForwardingSettings.OfEntryPoint entryPoint) {
+        return with(
+                said,
+                said.home(),
+                Optional.of(new TraefikForwardingSettings(
+                        true,
+                        true,
+                        carries,
+                        List.of(),
+                        List.of(),
+                        Map.of(EntryPointScheme.HTTPS, entryPoint),
+                        NodeLinkReport.WHOLE)));
+    }
+
+    /** An entry point that takes the PROXY protocol from these ranges. */
+    public static TraefikForwardingSettings.OfEntryPoint entryPoint(String... proxyTrusted) {
+        return new TraefikForwardingSettings.OfEntryPoint(List.of(), List.of(proxyTrusted), List.of(), List.of(), "");
+    }
+
+    private static NodeRouteAdvertisement with(
+            NodeRouteAdvertisement said, List<NodeRouteAdvertisement.HomeRouter> home, Optional<TraefikForwardingSettings> facts) {
+        return new NodeRouteAdvertisement(
+                said.edge(),
+                said.plainEdge(),
+                said.entryPoints(),
+                said.routes(),
+                said.closed(),
+                home,
+                said.readTimeout(),
+                facts);
+    }
+
+    /** The offers of a node whose Traefik is at that address. */
+    public static NodeRouteAdvertisement at(String address, AdvertisedRoute... routes) {
+        return new NodeRouteAdvertisement(
+                URI.create("https://" + address + ":443"),
+                Optional.of(URI.create("http://" + address)),
+                new EntryPoints(Optional.of("websecure"), Optional.of("web"), true, false),
+                List.of(routes),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /** Returns the shared routes when all nodes are alive and services.yaml is empty. */
+    public static List<SharedRoute> shared(Map<NodeName, NodeRouteAdvertisement> words, Instant now) {
+        return shared(words, DeadAndRenamedNodes.ALL_ALIVE, now);
+    }
+
+    public static List<SharedRoute> shared(Map<NodeName, NodeRouteAdvertisement> words, DeadAndRenamedNodes nodes, Instant now) {
+        HostNameOwners owners = owners(Registry.EMPTY, words, Map.of(), nodes, now);
+        return SharedRoutes.of(owners.routes(), owners.ownership(), Registry.EMPTY)
+                .routes();
+    }
+
+    /** Lets the offers compete in a fleet without holders and gone names. */
+    public static HostNameOwners owners(
+            Registry files,
+            Map<NodeName, NodeRouteAdvertisement> offers,
+            Map<NodeName, List<PublishedPortService>> containers,
+            DeadAndRenamedNodes nodes,
+            Instant now) {
+        FleetRouteClaims claims = FleetRouteClaims.of(offers, containers);
+        return HostNameOwners.of(files, offers, claims, nodes, GoneServiceLedger.EMPTY, ElectionOutcome.NONE, now);
+    }
+
+    /** Returns the hop choices as node1 sees them. */
+    public static ForwardingMethodSelector choices(NodeRouteAdvertisement own, NodeRouteAdvertisement other, HopProbeSnapshot known) {
+        return new ForwardingMethodSelector(HERE, Map.of(HERE, own, OTHER, other), NODES, known);
+    }
+}

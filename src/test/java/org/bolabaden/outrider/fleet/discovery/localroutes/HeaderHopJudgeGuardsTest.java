@@ -1,0 +1,45 @@
+package org.bolabaden.outrider.fleet.discovery.localroutes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik.HOST;
+
+import java.util.List;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.junit.jupiter.api.Test;
+
+/** When the middlewares of the first node's entry point count as the same as those of the owner's. */
+class HeaderHopJudgeGuardsTest {
+    private static JudgedTraefik withAtTheEntryPoint(String middlewares) {
+        return JudgedTraefik.usual()
+                .entryPoint("websecure", "address: ':443', http: {middlewares: [" + middlewares + "]}")
+                .secure("app", HOST, "service: app");
+    }
+
+    private static List<String> guards(String middlewares) {
+        TraefikConfig config = withAtTheEntryPoint(middlewares).config();
+        return new HeaderForwardingPolicy(
+                        DiscoveryRules.ALL, Offers.NODES, config.entryPoints().get("websecure"))
+                .guards(config);
+    }
+
+    private static List<String> demandedByAnOwnerWith(String middlewares) {
+        return Offers.needs(withAtTheEntryPoint(middlewares).app()).repeated();
+    }
+
+    @Test
+    void theSamePluginMeetsTheOwnersDemandUnderAnyName() {
+        assertThat(guards("same@docker")).hasSize(1).isEqualTo(demandedByAnOwnerWith("bans@docker"));
+    }
+
+    @Test
+    void thePluginWithOtherSettingsDoesNotMeetTheOwnersDemand() {
+        assertThat(guards("lax@docker")).hasSize(1).doesNotContainAnyElementsOf(demandedByAnOwnerWith("bans@docker"));
+    }
+
+    @Test
+    void middlewaresThatOutriderUnderstandsAreNotReportedAsGuards() {
+        assertThat(guards("zip@docker, basic@docker, nodes@docker")).isEmpty();
+    }
+}

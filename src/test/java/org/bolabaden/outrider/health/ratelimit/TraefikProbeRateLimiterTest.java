@@ -1,0 +1,142 @@
+package org.bolabaden.outrider.health.ratelimit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.Map;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter.Cost;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.junit.jupiter.api.Test;
+
+/** The budget of an edge, on a clock that the test moves. */
+class TraefikProbeRateLimiterTest {
+    private long now;
+    private final TraefikProbeRateLimiter budget = new TraefikProbeRateLimiter(() -> now);
+
+    private static long millis(long count) {
+        return Duration.ofMillis(count).toNanos();
+    }
+
+    private void answersAfter(long count) {
+        now += millis(count);
+        budget.answered(millis(count));
+    }
+
+    private void timesOut() {
+        now += millis(500);
+        budget.timedOut(millis(500));
+    }
+
+    @Test
+    void aPromptEdgeMakesNoRequestWait() {
+        for (int request = 0; request < 1_000; request++) {
+            answersAfter(90);
+            assertThat(budget.spend(Cost.HANDSHAKE)).isZero();
+        }
+        assertThat(budget.speed()).isEqualTo(RecentTraefikLatency.PROMPT);
+    }
+
+    @Test
+    void allCallersOfABusyEdgeTakeTurns() {
+        answersAfter(200);
+
+        assertThat(budget.spend(Cost.HANDSHAKE)).hasMillis(400);
+        assertThat(budget.spend(Cost.LIGHT)).hasMillis(500);
+        assertThat(budget.spend(Cost.HANDSHAKE)).hasMillis(900);
+    }
+
+    @Test
+    void aTimeoutShrinksTheBudgetToo() {
+        timesOut();
+
+        assertThat(budget.spend(Cost.HANDSHAKE)).hasSeconds(1);
+    }
+
+    @Test
+    void noCallerWaitsLongerThanThreeSeconds() {
+        answersAfter(60_000);
+
+        for (int request = 0; request < 100; request++) {
+            assertThat(budget.spend(Cost.HANDSHAKE)).isBetween(Duration.ofSeconds(2), Duration.ofSeconds(3));
+        }
+    }
+
+    @Test
+    void theBudgetGrowsBackWithTimeAndWithPromptAnswers() {
+        answersAfter(500);
+        now += millis(2_000);
+        assertThat(budget.spend(Cost.HANDSHAKE)).hasMillis(500);
+
+        for (int answer = 0; answer < 20; answer++) {
+            answersAfter(1);
+        }
+        assertThat(budget.spend(Cost.HANDSHAKE)).isZero();
+    }
+
+    @Test
+    void aDistantEdgeGetsMoreHandshakesAtOnce() {
+        budget.connected(millis(1));
+        assertThat(budget.window()).isEqualTo(2);
+
+        budget.connected(millis(200));
+        assertThat(budget.window()).isEqualTo(22);
+    }
+
+    @Test
+    void anEdgeIsSlowFromItsThirdLateAnswerUntilItGivesNoMore() {
+        answersAfter(600);
+        answersAfter(600);
+        assertThat(budget.speed()).isEqualTo(RecentTraefikLatency.PROMPT);
+
+        answersAfter(600);
+        answersAfter(1);
+        assertThat(budget.speed()).isEqualTo(RecentTraefikLatency.SLOW);
+
+        now += millis(8_000);
+        assertThat(budget.speed()).isEqualTo(RecentTraefikLatency.PROMPT);
+    }
+
+    @Test
+    void anEdgeThatHasStoodStillOnceIsNotSlow() {
+        timesOut();
+        assertThat(budget.speed()).isEqualTo(RecentTraefikLatency.STALLED);
+
+        for (int waitedTogether = 0; waitedTogether < 5; waitedTogether++) {
+            budget.answered(millis(4_000));
+        }
+        assertThat(budget.speed()).isEqualTo(RecentTraefikLatency.PROMPT);
+    }
+
+    @Test
+    void aSlowEdgeThatDiesIsSlowNoLonger() {
+        answersAfter(600);
+        answersAfter(600);
+        answersAfter(600);
+        timesOut();
+
+        budget.missed();
+
+        assertThat(budget.isBehind()).isFalse();
+        assertThat(budget.speed()).isEqualTo(RecentTraefikLatency.PROMPT);
+    }
+
+    @Test
+    void allAddressesOfANodeShareOneBudgetWhichOutlastsAChange() {
+        NodeName alder = new NodeName("alder");
+        NodeName birch = new NodeName("birch");
+        Endpoint own = new Endpoint("10.8.0.1", 443);
+        Endpoint secure = new Endpoint("10.8.0.2", 443);
+        Endpoint plain = new Endpoint("10.8.0.2", 80);
+        TraefikProbeRateLimiters budgets = new TraefikProbeRateLimiters();
+        budgets.follow(alder, Map.of(secure, birch));
+        TraefikProbeRateLimiter ofBirch = budgets.of(birch);
+
+        budgets.follow(alder, Map.of(own, alder, secure, birch, plain, birch));
+
+        assertThat(budgets.at(own)).containsSame(budgets.own());
+        assertThat(budgets.at(secure)).containsSame(ofBirch);
+        assertThat(budgets.at(plain)).containsSame(ofBirch);
+        assertThat(budgets.ofHost(new Endpoint("10.8.0.2", 5432))).isSameAs(ofBirch);
+    }
+}

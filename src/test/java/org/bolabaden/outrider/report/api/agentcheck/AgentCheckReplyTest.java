@@ -1,0 +1,91 @@
+package org.bolabaden.outrider.report.api.agentcheck;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.Weight;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServerPlans;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AgentCheckReplyTest {
+    private static final NodeName SELF = new NodeName("node1");
+    private static final Backend BACKEND = TestBackends.peer("site", "node2", 80);
+
+    private static Optional<String> asked(String question, ServerPlan.Admin admin, int weight, Drains drains) {
+        Service service = TestBackends.service(BACKEND);
+        ServerPlan server = ServerPlans.of(
+                BACKEND, admin, new Weight(weight), ServerPlan.Role.ACTIVE, Optional.empty(), "its check\nfailed");
+        Plan plan = new Plan(
+                1,
+                Map.of(service.name(), new ServicePlan(service, List.of(server), Optional.empty(), Map.of(), false)));
+        return AgentCheckReply.to(question, SELF, plan, drains, Drains.NONE);
+    }
+
+    private static Optional<String> asked(String question, Drains drains) {
+        return asked(question, ServerPlan.Admin.READY, 100, drains);
+    }
+
+    private static Drains drained(String node) {
+        return Drains.NONE.with(new Drain(
+                new DrainTarget.OfNode(new NodeName(node)),
+                Optional.empty(),
+                Instant.EPOCH,
+                Optional.empty(),
+                false,
+                SELF));
+    }
+
+    @Test
+    void whoSaysNothingAsksAboutThisNode() {
+        assertThat(asked("", Drains.NONE)).contains("up 100%\n");
+        assertThat(asked("\n", drained("node1"))).contains("up 0%\n");
+        assertThat(asked("", drained("node2"))).contains("up 100%\n");
+    }
+
+    @Test
+    void aNodeIsDrainedOrNot() {
+        assertThat(asked("NODE2\n", drained("node2"))).contains("up 0%\n");
+        assertThat(asked("node2", drained("node1"))).contains("up 100%\n");
+        assertThat(asked("node9", Drains.NONE)).isEmpty();
+    }
+
+    @Test
+    void aBackendHasItsShareOrIsDrainedOrIsDownAndWhy() {
+        String question = "site/node2:80\r\n";
+        assertThat(asked(question, ServerPlan.Admin.READY, 25, Drains.NONE)).contains("up 25%\n");
+        assertThat(asked(question, ServerPlan.Admin.DRAIN, 0, Drains.NONE)).contains("up 0%\n");
+        assertThat(asked(question, ServerPlan.Admin.MAINT, 100, Drains.NONE)).contains("down #its check failed\n");
+        assertThat(asked("site/node2:81", ServerPlan.Admin.READY, 100, Drains.NONE))
+                .isEmpty();
+    }
+
+    @Test
+    void whoWasToldToDrainByAnEarlierReleaseIsReleasedForAMinute(@TempDir Path state) {
+        Drains before = drained("node1");
+        LegacyDrainMigration earlier = LegacyDrainMigration.at(state, before);
+        Instant end = Instant.EPOCH.plusSeconds(100);
+
+        assertThat(earlier.over(before, end)).isEqualTo(Drains.NONE);
+        assertThat(AgentCheckReply.to("", SELF, new Plan(1, Map.of()), Drains.NONE, earlier.over(Drains.NONE, end)))
+                .contains("ready up 100%\n");
+        assertThat(earlier.over(Drains.NONE, end.plusSeconds(61))).isEqualTo(Drains.NONE);
+        assertThat(LegacyDrainMigration.at(state, before).over(Drains.NONE, end))
+                .as("this release says it by weight")
+                .isEqualTo(Drains.NONE);
+    }
+}
