@@ -169,8 +169,8 @@ class ArchitectureTest {
 
     @Test
     void theDecisionsReachNoFileSocketClockOrThread() {
-        JavaMethod routing =
-                CLASSES.get(FleetRouting.class).getMethod("decide", FleetRoutingInput.class, PreviousRoutingState.class);
+        JavaMethod routing = CLASSES.get(FleetRouting.class)
+                .getMethod("decide", FleetRoutingInput.class, PreviousRoutingState.class);
         JavaMethod plan = CLASSES.get(Planner.class).getMethod("plan", long.class, PlanInput.class);
 
         assertThat(CallGraph.chains(routing, isTo(EFFECTS))).isEmpty();
@@ -195,7 +195,8 @@ class ArchitectureTest {
                 || access.getTargetOwner().isAssignableTo(FaultCauseProvider.class)
                 || access.getTarget()
                         .getFullName()
-                        .matches(".*[.](report[.]stages|java[.]util[.]concurrent|TraefikProbeRateLimiter|LatestPlan)[.].*");
+                        .matches(
+                                ".*[.](report[.]stages|java[.]util[.]concurrent|TraefikProbeRateLimiter|LatestPlan)[.].*");
 
         assertThat(Stream.concat(Stream.of(verdict), CLASSES.get(RequestPathTracer.class).getCodeUnits().stream())
                         .flatMap(start -> CallGraph.chains(start, live.or(isTo(EFFECTS))).stream()))

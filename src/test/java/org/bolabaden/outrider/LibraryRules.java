@@ -106,7 +106,9 @@ abstract class LibraryRules {
     void theAppliersGetPlansOnlyByTheirSubscriptions() {
         assertThat(subscribersOf("plans"))
                 .containsExactly(
-                        "sidecar.RenderPlanSubscriber", "sidecar.HaproxyPlanSubscriber", "sidecar.AuxiliaryFilesPlanSubscriber");
+                        "sidecar.RenderPlanSubscriber",
+                        "sidecar.HaproxyPlanSubscriber",
+                        "sidecar.AuxiliaryFilesPlanSubscriber");
         assertThat(callersOf(ROOT + "apply.haproxy.sync.RuntimeApplier", "submit"))
                 .containsExactly("sidecar.HaproxyPlanSubscriber");
         assertThat(callersOf(ROOT + "apply.render.OutputStage", "submit"))

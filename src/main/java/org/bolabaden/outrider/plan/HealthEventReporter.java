@@ -112,8 +112,9 @@ public final class HealthEventReporter implements Stage {
             boolean panicked = was != null && was.panic().isPresent();
             if (panicked != service.panic().isPresent()) {
                 Event event = service.panic()
-                        .map(why -> Event.warn("panic").reason(why + "; in panic mode, backends that are"
-                                + " down get traffic as if they were up"))
+                        .map(why -> Event.warn("panic")
+                                .reason(why + "; in panic mode, backends that are"
+                                        + " down get traffic as if they were up"))
                         .orElseGet(() -> Event.info("panic_ended").reason("health check results apply again"))
                         .service(name);
                 events.emit(service.allMuted().map(event::muted).orElse(event));

@@ -17,7 +17,8 @@ import org.bolabaden.outrider.config.registry.values.Weight;
  * @param handling that of the owner's plan; plain for a node that is no owner
  */
 public record NodeForwardingWeight(Weight weight, ServerApplyOptions handling) {
-    private static final NodeForwardingWeight NO_OWNER = new NodeForwardingWeight(Weight.ZERO, ServerApplyOptions.PLAIN);
+    private static final NodeForwardingWeight NO_OWNER =
+            new NodeForwardingWeight(Weight.ZERO, ServerApplyOptions.PLAIN);
 
     /** Returns a node's weight in the HAProxy pool that forwards a route's HTTP or HTTPS requests to its owners. */
     public static NodeForwardingWeight of(NodeName node, ServicePlan plan, RouteForwardingPlan variant) {

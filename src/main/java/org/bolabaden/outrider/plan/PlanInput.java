@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -106,7 +106,8 @@ public record PlanInput(
 
     /** Returns true if the backend's address is HAProxy's own bind, so that its checks have only reached HAProxy. */
     static boolean isProxyItself(Service service, Backend backend) {
-        return service.section() == ServicesYamlSection.HTTP && service.ownBinds().contains(backend.id());
+        return service.section() == ServicesYamlSection.HTTP
+                && service.ownBinds().contains(backend.id());
     }
 
     /** Returns the backend's address, as far as its checks know it. */

@@ -2,12 +2,12 @@ package org.bolabaden.outrider.sidecar;
 
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.CertificateStage;
-import org.bolabaden.outrider.apply.certificates.order.PeerAcmeAccountVerifier;
 import org.bolabaden.outrider.apply.certificates.order.OrderStage;
+import org.bolabaden.outrider.apply.certificates.order.PeerAcmeAccountVerifier;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeServerClock;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
-import org.bolabaden.outrider.fleet.peers.PeerSecretsFetcher;
 import org.bolabaden.outrider.fleet.peers.PeerReportStage;
+import org.bolabaden.outrider.fleet.peers.PeerSecretsFetcher;
 import org.bolabaden.outrider.report.frontdoor.ProxyCertificateInventory;
 
 /** The stages that share certificates between the nodes, order them, and watch which ones the proxies serve. */

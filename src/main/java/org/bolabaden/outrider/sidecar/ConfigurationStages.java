@@ -63,7 +63,8 @@ record ConfigurationStages(
                 history,
                 clock,
                 events,
-                new RegistryReloadStage.Start(context.settings(), read, launch.force, guard, RoutingFromSavedState::count)));
+                new RegistryReloadStage.Start(
+                        context.settings(), read, launch.force, guard, RoutingFromSavedState::count)));
         peers.membership().configure(registry.running());
         DrainStage drains = new DrainStage(
                 state,

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.fleet.peers.HealthCheckSharingStage;
 import org.bolabaden.outrider.fleet.containerhealth.RedundantCheckFilter;
+import org.bolabaden.outrider.fleet.peers.HealthCheckSharingStage;
 import org.bolabaden.outrider.health.followed.FallThresholdGuards;
 import org.bolabaden.outrider.health.followed.FollowedServerCheckFilter;
 import org.bolabaden.outrider.health.followed.HaproxyServerReport;
@@ -43,7 +43,10 @@ record HealthCheckStages(
         FallThresholdGuards falls) {
     /** Hands each result to the list of recent checks, to the counts, to the watch for replicas and to the health tracker. */
     private record Results(
-            ProbeListener health, RecentCheckDurations recent, HealthCheckCounter counts, MixedRolePoolDetector replicas)
+            ProbeListener health,
+            RecentCheckDurations recent,
+            HealthCheckCounter counts,
+            MixedRolePoolDetector replicas)
             implements ProbeListener {
         @Override
         public Duration onResult(Backend backend, ProbeResult result) {
@@ -103,7 +106,8 @@ record HealthCheckStages(
                         addresses),
                 watch,
                 context.events());
-        HealthCheckSharingStage sharing = new HealthCheckSharingStage(context.vertx(), health, engine, configuration::running);
+        HealthCheckSharingStage sharing =
+                new HealthCheckSharingStage(context.vertx(), health, engine, configuration::running);
         return new HealthCheckStages(
                 addresses, engine, watch, health, recent, witnesses, sharing, counts, replicas, standbys, followed,
                 falls);

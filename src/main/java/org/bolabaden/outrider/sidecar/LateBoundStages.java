@@ -10,8 +10,8 @@ import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
-import org.bolabaden.outrider.health.verdicts.RelaxedIntervalPolicy;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.health.verdicts.RelaxedIntervalPolicy;
 import org.bolabaden.outrider.report.stages.QueryableStages;
 
 /**

@@ -160,7 +160,8 @@ final class RunningStages {
     /** Returns the faults that the stages report as a {@link FaultCauseProvider}. */
     List<Cause> causes(Instant now) {
         return Stream.concat(all.stream(), Stream.of(notifications))
-                .flatMap(stage -> stage instanceof FaultCauseProvider source ? source.causes(now).stream() : Stream.empty())
+                .flatMap(stage ->
+                        stage instanceof FaultCauseProvider source ? source.causes(now).stream() : Stream.empty())
                 .toList();
     }
 

@@ -5,8 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
-import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
 import org.bolabaden.outrider.support.process.Signals;
@@ -72,8 +72,9 @@ public final class SidecarLaunchInputs {
 
     private Optional<LoadedRegistry> read() {
         try {
-            boolean pulledFirst =
-                    files.distribution().flatMap(RegistryDistributionSettings::git).isPresent();
+            boolean pulledFirst = files.distribution()
+                    .flatMap(RegistryDistributionSettings::git)
+                    .isPresent();
             return pulledFirst ? Optional.empty() : Optional.of(files.load(settings));
         } catch (ConfigurationException mistakes) {
             // Not reported here: the registry stage then loads the files itself, and handles the same mistakes.

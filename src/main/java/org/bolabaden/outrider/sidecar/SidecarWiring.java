@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.order.OrderStage;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
-import org.bolabaden.outrider.apply.haproxy.follow.HaproxyDiscoveryStage;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxyBackendDiscovery;
+import org.bolabaden.outrider.apply.haproxy.follow.HaproxyDiscoveryStage;
 import org.bolabaden.outrider.apply.haproxy.sync.OutriderUpgradeDetector;
 import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
 import org.bolabaden.outrider.config.distribution.replication.RegistryReplicationStage;
@@ -62,18 +62,18 @@ import org.bolabaden.outrider.report.otlp.OtlpExport;
 import org.bolabaden.outrider.report.stages.FailingComponents;
 import org.bolabaden.outrider.report.stages.OperatorActions;
 import org.bolabaden.outrider.report.stages.QueryableStages;
-import org.bolabaden.outrider.report.stages.TraefikDrainProgress;
 import org.bolabaden.outrider.report.stages.ServicesMissingFromProxies;
 import org.bolabaden.outrider.report.stages.StatusEvaluationStage;
+import org.bolabaden.outrider.report.stages.TraefikDrainProgress;
 import org.bolabaden.outrider.report.statuspage.PublicStatusServer;
 import org.bolabaden.outrider.report.traffic.RequestCounter;
 import org.bolabaden.outrider.report.verdict.LatestVerdict;
 import org.bolabaden.outrider.support.names.HostResolver;
-import org.bolabaden.outrider.support.observe.RotatingEventLogFile;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.LibraryLogEventBridge;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
+import org.bolabaden.outrider.support.observe.RotatingEventLogFile;
 import org.bolabaden.outrider.support.observe.SharedPrometheusRegistry;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
@@ -124,8 +124,8 @@ class SidecarWiring {
         PlannerThread planner = new PlannerThread(this::plan, events);
 
         checks = HealthCheckStages.of(context, configuration, later);
-        PrimaryTrackingStage primaries =
-                new PrimaryTrackingStage(sentinels, settings.stateDir(), checks.addresses(), planner::replan, events, clock);
+        PrimaryTrackingStage primaries = new PrimaryTrackingStage(
+                sentinels, settings.stateDir(), checks.addresses(), planner::replan, events, clock);
         ProxyStages proxies = ProxyStages.of(context, configuration, checks, primaries, upgraded, otlp, this::stages);
         CertificateStages certificates = CertificateStages.of(context, configuration, proxies.haproxy(), later);
         stages = new QueryableStages(
@@ -210,7 +210,8 @@ class SidecarWiring {
                 context.events());
     }
 
-    private static RequestCounter requests(ConfigurationStages configuration, HealthCheckStages checks, ProxyStages proxies) {
+    private static RequestCounter requests(
+            ConfigurationStages configuration, HealthCheckStages checks, ProxyStages proxies) {
         return new RequestCounter(new RequestCounter.Inputs(
                 configuration::services,
                 proxies.haproxy().map(HaproxyStage::requests),
@@ -258,7 +259,10 @@ class SidecarWiring {
 
     /** Returns all stages in the order in which they start. They stop in reverse, so each comes after those that it needs until it stops. */
     private List<Stage> inOrder(
-            StageContext context, ConfigurationStages configuration, HaproxyHealthFeedback feedback, OrderStage orders) {
+            StageContext context,
+            ConfigurationStages configuration,
+            HaproxyHealthFeedback feedback,
+            OrderStage orders) {
         TraefikPoller poller = configuration.poller();
         List<Stage> all = new ArrayList<>(List.of(new YoungGenerationSizer(), stages.proxyFiles()));
         stages.haproxy().ifPresent(all::add);
@@ -281,7 +285,8 @@ class SidecarWiring {
     }
 
     /** In a file of the built-in templates, HAProxy's checks know nothing that Outrider's do not. */
-    private Optional<Stage> following(StageContext context, HaproxyBackendDiscovery source, HaproxyHealthFeedback feedback) {
+    private Optional<Stage> following(
+            StageContext context, HaproxyBackendDiscovery source, HaproxyHealthFeedback feedback) {
         HaproxyDiscoveryStage.Followers followers = new HaproxyDiscoveryStage.Followers(
                 found -> running.followHaproxy(() -> feedback.adopt(found)), checks::reported);
         return stages.haproxy()

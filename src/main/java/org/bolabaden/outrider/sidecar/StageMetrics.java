@@ -16,9 +16,9 @@ import org.bolabaden.outrider.plan.PlanMetrics;
 import org.bolabaden.outrider.report.notify.OutageAndFaultGauges;
 import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.report.verdict.LatestVerdict;
+import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.ProcessMetrics;
-import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 
 /** Registers the metrics of the stages. */
 final class StageMetrics {

@@ -59,7 +59,8 @@ record CaseContainer(NodeName node, String name, Map<String, String> labels, Lis
 
     /** Returns what Traefik's API lists for these containers under {@code http} or {@code tcp}. */
     static ApiConfigParser.Lists inTraefik(List<CaseContainer> all, String protocol) {
-        ApiConfigParser.Lists lists = new ApiConfigParser.Lists(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        ApiConfigParser.Lists lists =
+                new ApiConfigParser.Lists(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (int index = 0; index < all.size(); index++) {
             if (all.get(index).running) {
                 all.get(index).addTo(lists, protocol, "172.18.0." + (index + 2) + ":80");

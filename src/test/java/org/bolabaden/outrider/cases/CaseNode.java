@@ -34,8 +34,8 @@ import org.bolabaden.outrider.fleet.routing.PreviousRoutingState;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
-import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouterFile;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
 import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
@@ -125,7 +125,9 @@ final class CaseNode {
     /** The leases of the last decision are on the disk by now, and Traefik has loaded its routers. */
     private PassthroughObservedState passing(CasePeers peers) {
         return new PassthroughObservedState(
-                routing.discovered().map(last -> last.passed().toStore()).orElse(PassthroughObservedState.NONE.stored()),
+                routing.discovered()
+                        .map(last -> last.passed().toStore())
+                        .orElse(PassthroughObservedState.NONE.stored()),
                 passedRouters().stream().mapToLong(PassthroughRouters::mark).findFirst(),
                 false,
                 peers.portTests(),

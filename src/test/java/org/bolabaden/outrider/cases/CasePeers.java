@@ -54,7 +54,8 @@ record CasePeers(List<CaseNode> all, Map<NodeName, Instant> dead) {
     FleetRoutingInput.LinkFacts links() {
         Map<NodeEntryPoint, HopProbeResult> tests = new HashMap<>();
         all.forEach(peer -> tests.put(
-                new NodeEntryPoint(peer.name, EntryPointScheme.HTTPS), new HopProbeResult(edge(peer), true, true, true)));
+                new NodeEntryPoint(peer.name, EntryPointScheme.HTTPS),
+                new HopProbeResult(edge(peer), true, true, true)));
         return new FleetRoutingInput.LinkFacts(
                 new HopProbeSnapshot("the-key-of-this-node", Map.of(), tests, "", tests.keySet(), Map.of()),
                 NodeLinkReport.WHOLE,

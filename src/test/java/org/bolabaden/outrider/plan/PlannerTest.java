@@ -55,7 +55,9 @@ class PlannerTest {
 
     private static List<ServerPlan> plan(List<Backend> backends, Map<BackendId, BackendVerdict> verdicts) {
         return Planner.plan(
-                        1, PlanInput.judged(registry(service(backends)), LoadBalancingSettings.DEFAULT, verdicts, Instant.EPOCH))
+                        1,
+                        PlanInput.judged(
+                                registry(service(backends)), LoadBalancingSettings.DEFAULT, verdicts, Instant.EPOCH))
                 .plan()
                 .services()
                 .values()

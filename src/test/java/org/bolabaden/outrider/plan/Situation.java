@@ -139,7 +139,8 @@ public final class Situation {
     }
 
     Situation panicBelow(int threshold) {
-        rules = new LoadBalancingSettings(rules.slowStart(), rules.latencyWeights(), Optional.of(new Percent(threshold)), true);
+        rules = new LoadBalancingSettings(
+                rules.slowStart(), rules.latencyWeights(), Optional.of(new Percent(threshold)), true);
         return this;
     }
 
@@ -173,7 +174,9 @@ public final class Situation {
 
     /** The service {@code site} has one primary at the most, which is asked for by {@code ROLE}. */
     Situation withPrimary() {
-        sources.put(new ServiceName("site"), new PrimaryDetectionMethod.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF));
+        sources.put(
+                new ServiceName("site"),
+                new PrimaryDetectionMethod.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF));
         return this;
     }
 

@@ -45,15 +45,16 @@ class WeightReductionRulesTest {
 
         assertThat(weights(situation.lowered(SLOW, 20))).containsExactly(20, 100);
         assertThat(weights(situation.lowered(SLOW, 80))).containsExactly(55, 100);
-        assertThat(weights(
-                        situation.shares(new PoolWeightAdjustments(Map.of(), Optional.empty(), Optional.of("checks time out")))))
+        assertThat(weights(situation.shares(
+                        new PoolWeightAdjustments(Map.of(), Optional.empty(), Optional.of("checks time out")))))
                 .containsExactly(100, 100);
         assertThat(situation.server(OTHER).reason()).endsWith("the pool is overloaded: checks time out");
     }
 
     @Test
     void peersServeBesideALocalServerThatCannotKeepUpOrIsNotPreferred() {
-        PoolWeightAdjustments full = new PoolWeightAdjustments(Map.of(), Optional.of("checks time out"), Optional.empty());
+        PoolWeightAdjustments full =
+                new PoolWeightAdjustments(Map.of(), Optional.of("checks time out"), Optional.empty());
 
         assertThat(new Situation().up(LOCAL, OTHER).server(OTHER).serving()).isFalse();
         assertThat(new Situation().up(LOCAL, OTHER).shares(full).servers()).allMatch(ServerPlan::serving);

@@ -93,7 +93,8 @@ class StoredStateTest {
         StoredFiles.assertReleasedAreWrittenBack(
                 "hops.json",
                 scratch,
-                (from, to) -> HopProbeSnapshotFile.in(to).write(HopProbeSnapshotFile.in(from).read()));
+                (from, to) -> HopProbeSnapshotFile.in(to)
+                        .write(HopProbeSnapshotFile.in(from).read()));
     }
 
     @Test
@@ -111,7 +112,8 @@ class StoredStateTest {
                     .forEach(peer ->
                             members.put(new NodeName(peer.path("node").asText()), URI.create("http://peer.test")));
             PeerReportsFile.in(to)
-                    .write(Peers.NONE.following(members, PeerReportsFile.in(from).read(), false, Instant.EPOCH));
+                    .write(Peers.NONE.following(
+                            members, PeerReportsFile.in(from).read(), false, Instant.EPOCH));
         });
     }
 

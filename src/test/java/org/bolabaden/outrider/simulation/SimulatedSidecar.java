@@ -46,11 +46,11 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
-import org.bolabaden.outrider.health.verdicts.RelaxedIntervalPolicy;
 import org.bolabaden.outrider.health.verdicts.HealthEvents;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.verdicts.OnDemandChecks;
+import org.bolabaden.outrider.health.verdicts.RelaxedIntervalPolicy;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.plan.FleetPlanExtension;
 import org.bolabaden.outrider.plan.HealthEventReporter;
@@ -110,7 +110,8 @@ public final class SimulatedSidecar {
                 new RegistryHistory(files, settings.stateDir(), machine),
                 machine.clock(),
                 machine,
-                new RegistryReloadStage.Start(settings, Optional.empty(), machine.has(Mistake.IGNORES_THE_SHRINK_GUARD)),
+                new RegistryReloadStage.Start(
+                        settings, Optional.empty(), machine.has(Mistake.IGNORES_THE_SHRINK_GUARD)),
                 write -> machine.later(HISTORY, write));
         probes = new SimulatedProbes(machine, this::running);
         board = new HealthTracker(

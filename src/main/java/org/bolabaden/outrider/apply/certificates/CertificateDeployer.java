@@ -104,7 +104,8 @@ final class CertificateDeployer {
                     "haproxy.socket",
                     "HAProxy rejects a certificate",
                     String.valueOf(failed.getMessage()),
-                    "Give HAProxy's runtime socket 'level admin', or reload HAProxy, which then reads " + haproxy.get() + "."));
+                    "Give HAProxy's runtime socket 'level admin', or reload HAProxy, which then reads " + haproxy.get()
+                            + "."));
         }
     }
 }

@@ -32,8 +32,8 @@ public final class CertificateFaultTracker implements FaultCauseProvider {
                 .forEach(begun -> events.emit(Event.warn("certificate_trouble")
                         .reason(begun.subject() + ": " + begun.why() + ". " + begun.next())));
         changes.ended()
-                .forEach(subject ->
-                        events.emit(Event.info("certificate_trouble_ended").reason(subject + ": the certificate problem is resolved")));
+                .forEach(subject -> events.emit(Event.info("certificate_trouble_ended")
+                        .reason(subject + ": the certificate problem is resolved")));
     }
 
     public List<CertificateFault> present() {

@@ -39,7 +39,8 @@ public final class CertificateRanking {
     }
 
     /** Returns the best certificate for each set of names. */
-    public static SortedMap<CertificateDomains, CertificateMetadata> of(Collection<CertificateMetadata> all, Instant now) {
+    public static SortedMap<CertificateDomains, CertificateMetadata> of(
+            Collection<CertificateMetadata> all, Instant now) {
         SortedMap<CertificateDomains, CertificateMetadata> winners = new TreeMap<>();
         all.forEach(one -> winners.merge(one.names(), one, BinaryOperator.maxBy(at(now))));
         return winners;

@@ -44,8 +44,8 @@ final class CertificateStore {
     CertificateStore(Path stateDirectory, List<Path> delivered, EventSink events, Instant now) {
         this.directory = stateDirectory.resolve("certificates").resolve("held");
         this.events = events;
-        this.disk =
-                new MonitoredStateWriter(events, "after a restart, certificates would have to be fetched or requested again");
+        this.disk = new MonitoredStateWriter(
+                events, "after a restart, certificates would have to be fetched or requested again");
         boolean whole = Files.isDirectory(directory) && load(directory, now);
         unsaved.clear();
         if (!whole) {

@@ -17,8 +17,8 @@ import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificateSource;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 
 /** The thread that imports, fetches and delivers certificates, for one set of settings. */
 final class CertificateSyncWorker implements AutoCloseable {
@@ -80,7 +80,8 @@ final class CertificateSyncWorker implements AutoCloseable {
 
     private Duration turn() throws InterruptedException {
         Instant now = context.clock().instant();
-        Predicate<CertificateMetadata> worthKeeping = one -> CertificateRetentionPolicy.isWorthKeeping(one, context.hosts(), now);
+        Predicate<CertificateMetadata> worthKeeping =
+                one -> CertificateRetentionPolicy.isWorthKeeping(one, context.hosts(), now);
         imports.ifPresent(directory -> directory.look(now).stream()
                 .filter(one -> worthKeeping.test(one.facts()))
                 .forEach(one -> held.take(one, now)));

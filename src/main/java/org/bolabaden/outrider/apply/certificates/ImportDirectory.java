@@ -51,7 +51,8 @@ final class ImportDirectory {
     /** Scans the directory and returns its certificates, except those that are not valid yet. */
     List<CertificateWithKey> look(Instant now) {
         ImportDirectoryListing files = ImportDirectoryListing.in(directory);
-        if (seen.map(ImportDirectoryListing::expected).equals(Optional.of(files.expected())) && !read.equals(Optional.of(files))) {
+        if (seen.map(ImportDirectoryListing::expected).equals(Optional.of(files.expected()))
+                && !read.equals(Optional.of(files))) {
             read(files, now);
             read = Optional.of(files);
         }
@@ -120,8 +121,8 @@ final class ImportDirectory {
     private boolean isUnpacked(Path packed) {
         return CertificateFileParser.isPacked(packed)
                 && found.values().stream()
-                        .filter(file ->
-                                CertificateFileParser.stem(file.toString()).equals(CertificateFileParser.stem(packed.toString())))
+                        .filter(file -> CertificateFileParser.stem(file.toString())
+                                .equals(CertificateFileParser.stem(packed.toString())))
                         .anyMatch(file -> file.toFile().lastModified() + SAME_RUN.toMillis()
                                 >= packed.toFile().lastModified());
     }

@@ -75,7 +75,8 @@ record ImportDirectoryListing(SortedMap<Path, Stamp> stamps, Map<Path, String> u
     private void tooDeep(Path directory) {
         if (list(directory).stream()
                 .anyMatch(file -> Files.isDirectory(file)
-                        || (CertificateFileParser.isExpected(file) && !file.toString().endsWith(".key")))) {
+                        || (CertificateFileParser.isExpected(file)
+                                && !file.toString().endsWith(".key")))) {
             unreadable.put(directory, "it is nested more than " + DEEPEST + " directories deep; move it up");
         }
     }
@@ -96,7 +97,8 @@ record ImportDirectoryListing(SortedMap<Path, Stamp> stamps, Map<Path, String> u
             }
         } catch (IOException failed) {
             if (CertificateFileParser.isExpected(file)) {
-                unreadable.put(file, FileErrorMessages.words(failed) + " (if this is a symbolic link, check its target)");
+                unreadable.put(
+                        file, FileErrorMessages.words(failed) + " (if this is a symbolic link, check its target)");
             }
         }
     }

@@ -42,7 +42,8 @@ final class ParsedPem {
                 block.substring(BEGIN.length()).lines().findFirst().orElse("").strip();
         int end = block.indexOf("-----END " + kind);
         if (end < 0 || !kind.endsWith("-----")) {
-            throw new UnusableCertificateException("it ends in the middle of a PEM block; copy the complete file again");
+            throw new UnusableCertificateException(
+                    "it ends in the middle of a PEM block; copy the complete file again");
         }
         if (kind.matches("((TRUSTED |X509 )?CERTIFICATE|PKCS7|PKCS #7 SIGNED DATA|CMS)-----")) {
             certificates.addAll(decode(block.substring(block.indexOf(kind) + kind.length(), end)));

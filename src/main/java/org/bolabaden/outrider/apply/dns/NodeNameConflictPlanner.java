@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
-import org.bolabaden.outrider.apply.dns.ZoneChange.Purpose;
 import org.bolabaden.outrider.apply.dns.RecordSetPlan.Standing;
+import org.bolabaden.outrider.apply.dns.ZoneChange.Purpose;
 
 /**
  * Plans a zone in which a record has this node's name in its mark, and an address that this process has never had. That

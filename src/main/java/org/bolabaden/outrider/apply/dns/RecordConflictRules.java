@@ -45,9 +45,9 @@ record RecordConflictRules(DesiredRecords wanted, List<ZoneRecord> records) {
                 Standing.REFUSED,
                 "the name resolves to " + unmarked()
                         + ", which no node has marked as its own, so Outrider does not change"
-                                + " the name's records. Either take the name out of"
+                        + " the name's records. Either take the name out of"
                         + " dns.names, or move it to the fleet: delete its records, or point one at"
-                                + " this node's address and set"
+                        + " this node's address and set"
                         + " dns.adopt: true");
     }
 

@@ -40,7 +40,8 @@ public final class ForwardAuthScriptWriter implements RenderedConfigCheck {
     }
 
     private static void keep(Path file) throws IOException {
-        try (InputStream in = Objects.requireNonNull(ForwardAuthScriptWriter.class.getResourceAsStream("/templates/" + FILE))) {
+        try (InputStream in =
+                Objects.requireNonNull(ForwardAuthScriptWriter.class.getResourceAsStream("/templates/" + FILE))) {
             byte[] script = in.readAllBytes();
             if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), script)) {
                 return;

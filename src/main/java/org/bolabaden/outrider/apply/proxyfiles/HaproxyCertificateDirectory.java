@@ -53,7 +53,9 @@ public final class HaproxyCertificateDirectory {
                 make(standIn);
                 Files.writeString(
                         candidate.file(),
-                        candidate.text().replace(named, " crt " + ProxyConfigQuoting.haproxy(standIn.toString()) + " "));
+                        candidate
+                                .text()
+                                .replace(named, " crt " + ProxyConfigQuoting.haproxy(standIn.toString()) + " "));
             }
             return Optional.empty();
         } catch (IOException failed) {

@@ -39,7 +39,8 @@ final class TraefikCertificateFile {
         if (stranger.isPresent()) {
             Files.deleteIfExists(file);
             throw new IOException("the proxy at port " + port + " runs as user " + stranger.get()
-                    + ", who may not read the keys; assign " + file.getParent() + " to that user's group, with mode 2750");
+                    + ", who may not read the keys; assign " + file.getParent()
+                    + " to that user's group, with mode 2750");
         }
         String text = text(certificates);
         // The findings are not passed on, since they could quote a key.

@@ -60,7 +60,8 @@ record OutputResult(
                         "output_edited")
                 : held(
                         template,
-                        template.output() + ": was not written by Outrider and is left alone, since replacing it would lose "
+                        template.output()
+                                + ": was not written by Outrider and is left alone, since replacing it would lose "
                                 + ErrorText.listed(held.lost()) + "; " + remedy(ProxyKind.of(template))
                                 + ", or run 'outrider render --overwrite' to have the file replaced (a copy is kept)",
                         "output_not_adopted");

@@ -28,9 +28,9 @@ import org.bolabaden.outrider.support.cause.FaultCauseProvider;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
-import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.jspecify.annotations.Nullable;
 
 /**

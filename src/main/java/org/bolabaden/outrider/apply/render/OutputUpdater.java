@@ -19,8 +19,8 @@ import org.bolabaden.outrider.apply.render.check.ValidateCommand;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.apply.render.store.RenderedFileState;
 import org.bolabaden.outrider.apply.render.store.OutputStore;
+import org.bolabaden.outrider.apply.render.store.RenderedFileState;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -140,10 +140,10 @@ public final class OutputUpdater implements AutoCloseable {
         this.previewing = new RenderDryRun(renderer, store, completing, checking, validation);
         this.validations = new ParallelValidateCommandRunner(validation, lateVerdict);
         this.writing = new OutputFileWriter(store, reports, clock);
-        this.committing =
-                new RenderedFileCommitter(checking, validations, writing, store, reports, retries, clock, commands::stopped);
-        this.reloading =
-                new ProxyReloadCoordinator(reloads, new ReloadCommandRunner(commands, limit), writing, store, reports, retries, clock);
+        this.committing = new RenderedFileCommitter(
+                checking, validations, writing, store, reports, retries, clock, commands::stopped);
+        this.reloading = new ProxyReloadCoordinator(
+                reloads, new ReloadCommandRunner(commands, limit), writing, store, reports, retries, clock);
     }
 
     /**
@@ -233,7 +233,8 @@ public final class OutputUpdater implements AutoCloseable {
      * Renders a template and decides what to do with its output. It is empty if the rendering has failed, or the same
      * attempt failed a moment ago.
      */
-    private Optional<FileOverwriteDecision> decide(Template template, TemplateModel model, Mode mode, boolean byReload) {
+    private Optional<FileOverwriteDecision> decide(
+            Template template, TemplateModel model, Mode mode, boolean byReload) {
         Path output = template.output();
         if (mode != Mode.FORCE && runsAway(template, model)) {
             return Optional.empty();
@@ -245,8 +246,8 @@ public final class OutputUpdater implements AutoCloseable {
             TemplateModel whole = completing.complete(template, model, file, mode == Mode.FORCE);
             RenderedOutput text = renderings.of(template, whole, record, file);
             RenderedOutput rendered = byReload ? text.withoutSocket() : text;
-            FileOverwriteDecision action =
-                    FileOverwriteDecision.of(rendered, record, file, mode == Mode.FORCE, disk -> checking.lost(rendered, disk));
+            FileOverwriteDecision action = FileOverwriteDecision.of(
+                    rendered, record, file, mode == Mode.FORCE, disk -> checking.lost(rendered, disk));
             if (!record.equals(known) && action instanceof FileOverwriteDecision.Settled) {
                 // The user has edited their part of the file. Treat it as changed, so that the edit is validated.
                 action = new FileOverwriteDecision.Due(rendered, record, file, FileOverwriteDecision.Origin.US);

@@ -9,8 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.render.store.RenderedFileState;
 import org.bolabaden.outrider.apply.render.store.OutputStore;
+import org.bolabaden.outrider.apply.render.store.RenderedFileState;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -102,7 +102,9 @@ record ProxyReloadCoordinator(
                 case ReloadStrategy.Outcome.Live live -> live(output, Optional.of(live.took()));
                 case ReloadStrategy.Outcome.Idle idle
                 when idle.runs() && !output.rendered().liveIn(output.after()) ->
-                    pending(output, "is written, but the proxy has not loaded it: " + idle.reason() + "; reload the proxy");
+                    pending(
+                            output,
+                            "is written, but the proxy has not loaded it: " + idle.reason() + "; reload the proxy");
                 case ReloadStrategy.Outcome.Idle idle -> live(output, Optional.empty());
                 case ReloadStrategy.Outcome.Failed failed
                 when output.rendered().proxy() == ProxyKind.TRAEFIK -> watched(output, failed.reason());
@@ -198,8 +200,8 @@ record ProxyReloadCoordinator(
         int more = missing.size() - MAX_NAMED;
         String names = String.join(", ", missing.stream().limit(MAX_NAMED).toList())
                 + (more > 0 ? " and " + more + " more" : "");
-        String whole = path + ": is written, but HAProxy does not run this file: the running configuration has no " + names
-                + "; start it with -f " + path;
+        String whole = path + ": is written, but HAProxy does not run this file: the running configuration has no "
+                + names + "; start it with -f " + path;
         reports.finish(OutputResult.notRun(output.template(), whole, result(output)), clock.instant());
     }
 

@@ -17,8 +17,8 @@ import org.bolabaden.outrider.apply.render.check.ValidateResult;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.apply.render.store.RenderedFileState;
 import org.bolabaden.outrider.apply.render.store.OutputStore;
+import org.bolabaden.outrider.apply.render.store.RenderedFileState;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -114,7 +114,8 @@ record RenderDryRun(
      * Adds the problems that the users' validate commands find in the candidates that passed. The commands run in
      * parallel, so the wait is at most one time limit.
      */
-    private Map<Template, List<String>> judged(List<CandidateConfigFile> candidates, Map<Template, List<String>> found) {
+    private Map<Template, List<String>> judged(
+            List<CandidateConfigFile> candidates, Map<Template, List<String>> found) {
         Map<Template, List<String>> problems = new HashMap<>(found);
         Map<Template, CompletableFuture<ValidateResult>> verdicts = new HashMap<>();
         candidates.stream()

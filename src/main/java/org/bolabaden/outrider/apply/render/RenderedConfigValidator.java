@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
-import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.apply.render.check.PreviousOutput;
+import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -138,11 +138,13 @@ record RenderedConfigValidator(Map<ProxyKind, RenderedConfigCheck> checks) {
         return problems;
     }
 
-    private static List<String> run(RenderedConfigCheck check, List<CandidateConfigFile> changed, List<CandidateConfigFile> standing) {
+    private static List<String> run(
+            RenderedConfigCheck check, List<CandidateConfigFile> changed, List<CandidateConfigFile> standing) {
         if (changed.isEmpty()) {
             return List.of();
         }
-        Set<Template> replaced = changed.stream().map(CandidateConfigFile::template).collect(Collectors.toSet());
+        Set<Template> replaced =
+                changed.stream().map(CandidateConfigFile::template).collect(Collectors.toSet());
         List<CandidateConfigFile> whole = Stream.concat(
                         changed.stream(), standing.stream().filter(file -> !replaced.contains(file.template())))
                 .toList();

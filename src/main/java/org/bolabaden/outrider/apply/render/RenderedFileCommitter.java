@@ -174,8 +174,8 @@ record RenderedFileCommitter(
             try {
                 if (RenderedConfigValidator.builtin(template)) {
                     FileContent.read(template.output())
-                            .ifPresent(content ->
-                                    candidates.add(new CandidateConfigFile(template, template.output(), content.text())));
+                            .ifPresent(content -> candidates.add(
+                                    new CandidateConfigFile(template, template.output(), content.text())));
                 }
             } catch (IOException toldAlready) {
                 // Skip the unreadable file. The error was reported when that file itself was to be updated.

@@ -14,7 +14,8 @@ import org.bolabaden.outrider.support.files.AtomicFile;
  * @param file the candidate's file beside its output
  * @param verdict completes with the command's result
  */
-record ValidateCommandExecution(FileOverwriteDecision.Due due, AtomicFile.Pending file, CompletableFuture<ValidateResult> verdict) {
+record ValidateCommandExecution(
+        FileOverwriteDecision.Due due, AtomicFile.Pending file, CompletableFuture<ValidateResult> verdict) {
     Template template() {
         return due.rendered().template();
     }

@@ -18,7 +18,11 @@ import org.bolabaden.outrider.support.files.FileContent;
  * @param now true if this rendering wrote the file
  */
 record WrittenOutput(
-        RenderedOutput rendered, RenderedFileState before, RenderedFileState after, Optional<FileContent> replaced, boolean now) {
+        RenderedOutput rendered,
+        RenderedFileState before,
+        RenderedFileState after,
+        Optional<FileContent> replaced,
+        boolean now) {
     Template template() {
         return rendered.template();
     }

@@ -53,7 +53,8 @@ final class CatchAllShadowingExplainer {
             return List.of();
         }
         Map<Path, String> beside = new LinkedHashMap<>();
-        DynamicConfigFileReader.beside(template.output(), settings.stateDir()).forEach(file -> beside.put(file, text(file)));
+        DynamicConfigFileReader.beside(template.output(), settings.stateDir())
+                .forEach(file -> beside.put(file, text(file)));
         return last.of(
                 List.of(text, beside, settings, services, around),
                 () -> find(text, beside, settings.traefik(), services, around));

@@ -11,8 +11,8 @@ import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
-import org.bolabaden.outrider.fleet.traefik.model.TlsSafeEntryPoints;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
+import org.bolabaden.outrider.fleet.traefik.model.TlsSafeEntryPoints;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
 /**

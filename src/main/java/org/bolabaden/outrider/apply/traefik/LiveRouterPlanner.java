@@ -18,8 +18,8 @@ import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
 import org.bolabaden.outrider.apply.traefik.RouterPlanner.Decision;
 import org.bolabaden.outrider.apply.traefik.RouterPlanner.Note;
 import org.bolabaden.outrider.apply.traefik.check.TraefikDialect;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
@@ -236,8 +236,8 @@ public final class LiveRouterPlanner implements LocalTraefikModel {
      */
     private void awaitFirstSnapshot(Collection<Service> services) {
         boolean mayBypass = services.stream()
-                .anyMatch(service ->
-                        service.section() == ServicesYamlSection.HTTP && service.route().isEmpty());
+                .anyMatch(service -> service.section() == ServicesYamlSection.HTTP
+                        && service.route().isEmpty());
         Duration forAnswer =
                 mayBypass ? ApiHealth.FIRST_ANSWER : memory().oldRules().isEmpty() ? FIRST_READ : Duration.ZERO;
         Duration forFiles = mayBypass ? FIRST_READ_FOR_SITES : FIRST_READ;
@@ -262,7 +262,8 @@ public final class LiveRouterPlanner implements LocalTraefikModel {
         return configured.templates().stream()
                 .filter(template -> !(around.all() && isOurs(template)))
                 .flatMap(template ->
-                        catchAlls(template, () -> CatchAllShadowingExplainer.text(template.output()), services).stream())
+                        catchAlls(template, () -> CatchAllShadowingExplainer.text(template.output()), services)
+                                .stream())
                 .collect(Collectors.toMap(Cause::key, cause -> cause, (first, _) -> first, TreeMap::new))
                 .values()
                 .stream()
@@ -272,7 +273,9 @@ public final class LiveRouterPlanner implements LocalTraefikModel {
     /** Returns a cause for each catch-all that takes sites from that text of a template's output. */
     public List<Cause> catchAlls(NodeSettings.Template template, Supplier<String> text, Collection<Service> services) {
         return DynamicConfigFileReader.isProvided(template.output())
-                ? catchAlls.computeIfAbsent(template, CatchAllShadowingExplainer::new).of(text, settings.get(), services, around)
+                ? catchAlls
+                        .computeIfAbsent(template, CatchAllShadowingExplainer::new)
+                        .of(text, settings.get(), services, around)
                 : List.of();
     }
 

@@ -15,8 +15,8 @@ import org.bolabaden.outrider.apply.render.model.HostRuleStyleSelector;
 import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
 import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan.OfService;
 import org.bolabaden.outrider.apply.render.model.TraefikRules;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -111,8 +111,8 @@ final class RouterPlanner {
         RouterTlsOptionsPlanner tls = new RouterTlsOptionsPlanner(existing, forms, settings, planner.notes::add);
         Map<ServiceName, OfService> routers = new HashMap<>();
         services.stream()
-                .filter(service ->
-                        service.section() == ServicesYamlSection.HTTP && service.route().isEmpty())
+                .filter(service -> service.section() == ServicesYamlSection.HTTP
+                        && service.route().isEmpty())
                 .forEach(service -> routers.put(service.name(), tls.complete(service, planner.of(service))));
         return new Decision(
                 new TraefikRouterPlan(

@@ -17,7 +17,10 @@ import org.bolabaden.outrider.config.registry.values.HostPattern;
  * because Traefik looks up TLS options by exact host name only.
  */
 record RouterTlsOptionsPlanner(
-        UserTraefikConfiguration around, HostRuleStyleSelector forms, NodeSettings.Traefik settings, Consumer<Note> notes) {
+        UserTraefikConfiguration around,
+        HostRuleStyleSelector forms,
+        NodeSettings.Traefik settings,
+        Consumer<Note> notes) {
     OfService complete(Service service, OfService planned) {
         EntryPointDefaults entrances = around.entrances();
         Optional<String> own = service.site().entrance().options();

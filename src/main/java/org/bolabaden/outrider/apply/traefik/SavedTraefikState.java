@@ -59,7 +59,8 @@ record SavedTraefikState(
         }
 
         UserDefinedRouter toRouter() {
-            return UserDefinedRouter.of(name, rule, middlewares, ownTls, priority).away();
+            return UserDefinedRouter.of(name, rule, middlewares, ownTls, priority)
+                    .away();
         }
     }
 

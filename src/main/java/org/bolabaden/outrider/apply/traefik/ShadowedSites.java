@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
 
@@ -47,8 +47,8 @@ final class ShadowedSites {
 
     private List<String> whose(Predicate<List<UserDefinedRouter>> routers) {
         return services.stream()
-                .filter(service ->
-                        service.section() == ServicesYamlSection.HTTP && service.route().isEmpty())
+                .filter(service -> service.section() == ServicesYamlSection.HTTP
+                        && service.route().isEmpty())
                 .filter(service -> service.hosts().stream()
                         .map(host -> routersOf(HostPattern.sample(host.text())))
                         .anyMatch(routers))

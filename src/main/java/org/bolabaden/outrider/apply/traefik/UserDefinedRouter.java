@@ -53,7 +53,8 @@ public record UserDefinedRouter(
      *
      * @param priority 0 stands for the length of the rule, as in Traefik
      */
-    public static UserDefinedRouter of(String name, String text, List<String> middlewares, boolean ownTls, int priority) {
+    public static UserDefinedRouter of(
+            String name, String text, List<String> middlewares, boolean ownTls, int priority) {
         return new UserDefinedRouter(
                 name,
                 text,

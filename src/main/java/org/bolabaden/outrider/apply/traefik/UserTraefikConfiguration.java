@@ -13,11 +13,11 @@ import org.bolabaden.outrider.apply.traefik.check.ProviderDefinitionIndex;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
 /**
@@ -71,7 +71,9 @@ public record UserTraefikConfiguration(
     private static Set<String> takenNames(TraefikConfig files) {
         Stream<String> middlewares = TraefikRouterPlan.OFFERED_MIDDLEWARES.stream()
                 .filter(name -> !files.unreadableFiles().isEmpty()
-                        || files.http().middlewares().containsKey(ConfigElement.qualified(name, FileConfigParser.PROVIDER)));
+                        || files.http()
+                                .middlewares()
+                                .containsKey(ConfigElement.qualified(name, FileConfigParser.PROVIDER)));
         // The name of a discovered service begins with a full host name, so it has a dot.
         Stream<String> likeHosts = Stream.concat(
                         files.http().routers().keySet().stream(), files.http().services().keySet().stream())
@@ -113,7 +115,8 @@ public record UserTraefikConfiguration(
 
     /** Returns true if one of these middlewares, or a part of one, may keep a client out. */
     public boolean guards(List<String> names) {
-        return RequestChainResolver.flatten(Protocol.HTTP, middlewares, names).stream().anyMatch(Middleware::guards);
+        return RequestChainResolver.flatten(Protocol.HTTP, middlewares, names).stream()
+                .anyMatch(Middleware::guards);
     }
 
     /** Returns true if the router may keep a client out. */

@@ -15,7 +15,8 @@ record LeftoverDrains(List<DrainsJson.Drain> all) {
         return new LeftoverDrains(drains.stream()
                 .filter(drain -> drain.kind().equals("backend") && drain.by().equals(self.value()))
                 .filter(drain -> drain.reason()
-                        .filter(why -> why.equals(RedeployAlertGrace.REDEPLOY) || why.startsWith(RedeployAlertGrace.BROKEN_RELEASE))
+                        .filter(why -> why.equals(RedeployAlertGrace.REDEPLOY)
+                                || why.startsWith(RedeployAlertGrace.BROKEN_RELEASE))
                         .isPresent())
                 .toList());
     }

@@ -18,7 +18,8 @@ import org.bolabaden.outrider.report.api.json.ServiceJson;
  * Waits until the new container of a redeployment answers: the sidecar's checks pass, so does Docker's health check
  * if the container has one, and its page works.
  */
-record ReadinessWait(SidecarClient sidecar, RedeployAffectedBackends target, ReplacedContainers containers, SmokeCheck page) {
+record ReadinessWait(
+        SidecarClient sidecar, RedeployAffectedBackends target, ReplacedContainers containers, SmokeCheck page) {
     private static final Duration POLL = Duration.ofMillis(250);
     /** Two checks must pass, because the first may have reached the old container while it was stopping. */
     private static final int PROOFS = 2;
@@ -49,7 +50,8 @@ record ReadinessWait(SidecarClient sidecar, RedeployAffectedBackends target, Rep
     private boolean passes(Map<String, Set<Instant>> passed, Instant begin) {
         List<ServiceJson.Backend> present = now();
         for (ServiceJson.Backend backend : present) {
-            Set<Instant> proofs = passed.computeIfAbsent(RedeployAffectedBackends.id(backend), first -> new HashSet<>());
+            Set<Instant> proofs =
+                    passed.computeIfAbsent(RedeployAffectedBackends.id(backend), first -> new HashSet<>());
             backend.lastCheck().filter(check -> check.at().isAfter(begin)).ifPresent(check -> {
                 if (!check.passed()) {
                     proofs.clear();

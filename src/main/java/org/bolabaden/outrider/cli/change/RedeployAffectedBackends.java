@@ -21,7 +21,8 @@ import org.bolabaden.outrider.report.api.json.ServiceJson;
  *     labels
  * @param leftOut the backends that an earlier redeployment has left drained
  */
-record RedeployAffectedBackends(String name, List<ServiceJson.Service> services, List<String> routers, List<String> leftOut) {
+record RedeployAffectedBackends(
+        String name, List<ServiceJson.Service> services, List<String> routers, List<String> leftOut) {
     private static final int MAX_SHOWN = 10;
 
     /** An application or service that the user's name may refer to, with all of its names. */

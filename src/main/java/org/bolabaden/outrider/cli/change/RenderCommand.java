@@ -70,8 +70,10 @@ public final class RenderCommand extends JsonOutputBaseCommand {
         });
         boolean differs =
                 diff && previews.stream().anyMatch(preview -> !preview.diff().isEmpty());
-        int exit =
-                tell(RenderPreviewPrinter.json(previews, diff), !differs, to -> new RenderPreviewPrinter(to, diff).print(previews));
+        int exit = tell(
+                RenderPreviewPrinter.json(previews, diff),
+                !differs,
+                to -> new RenderPreviewPrinter(to, diff).print(previews));
         return previews.stream().allMatch(preview -> preview.problems().isEmpty()) ? exit : BAD_USAGE;
     }
 

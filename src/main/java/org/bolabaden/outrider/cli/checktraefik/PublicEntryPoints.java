@@ -30,8 +30,8 @@ record PublicEntryPoints(Optional<EntryPoint> secure, Optional<EntryPoint> plain
         Optional<EntryPoint> secure = behind(HTTPS, "websecure", traefik, all);
         Optional<EntryPoint> plain = behind(HTTP, "web", traefik, all).filter(one -> !secure.equals(Optional.of(one)));
         EntryPoint first = secure.or(() -> plain)
-                .orElseThrow(() -> new TraefikInspectionException(
-                        traefik + " has no recognisable public entry point: expected"
+                .orElseThrow(() ->
+                        new TraefikInspectionException(traefik + " has no recognisable public entry point: expected"
                                 + " one at port 443 or 80, or one named websecure or web"));
         int usual = secure.isPresent() ? HTTPS : HTTP;
         return new PublicEntryPoints(secure, plain, reached(first, usual, traefik, address, lacks));

@@ -6,7 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Says what a Traefik lacks, as lines to copy, in the form in which the user has written the rest. */
-record RequiredTraefikChangesText(TraefikContainer traefik, StaticConfiguration settings, RequiredTraefikChanges lacks) {
+record RequiredTraefikChangesText(
+        TraefikContainer traefik, StaticConfiguration settings, RequiredTraefikChanges lacks) {
     static final String COMPOSE_FILES = "com.docker.compose.project.config_files";
 
     List<String> lines() {

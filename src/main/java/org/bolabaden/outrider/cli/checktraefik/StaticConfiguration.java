@@ -34,8 +34,9 @@ record StaticConfiguration(StaticConfigFormat form, TraefikConfigTree tree, Opti
     static StaticConfiguration of(TraefikContainer traefik, ContainerFiles files) throws IOException {
         // If "sh -c" starts Traefik, "docker inspect" does not show the flags that Traefik really gets.
         if (traefik.words().stream().anyMatch(word -> word.matches("-[a-z]{0,3}c"))) {
-            throw new TraefikInspectionException(traefik + " starts Traefik through a shell, so its settings are unknown:"
-                    + " give Traefik's flags as the container's command, or in a traefik.yml");
+            throw new TraefikInspectionException(
+                    traefik + " starts Traefik through a shell, so its settings are unknown:"
+                            + " give Traefik's flags as the container's command, or in a traefik.yml");
         }
         for (Path path : candidates(traefik)) {
             Optional<FileInContainer> found = files.read(path);

@@ -79,9 +79,8 @@ public record TrustedProxyAddresses(String own, List<String> nodes, Optional<Str
     }
 
     private TraefikInspectionException refused(String why) {
-        return new TraefikInspectionException(
-                "--subnet " + subnet.orElseThrow() + " " + why + ": omit --subnet to trust only the nodes' own"
-                        + " addresses");
+        return new TraefikInspectionException("--subnet " + subnet.orElseThrow() + " " + why
+                + ": omit --subnet to trust only the nodes' own" + " addresses");
     }
 
     private static boolean isIn(String address, List<String> ranges) {

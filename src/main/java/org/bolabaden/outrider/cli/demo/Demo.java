@@ -89,7 +89,8 @@ public final class Demo {
             return Optional.empty();
         }
         if (programs.haproxy().isEmpty()) {
-            out.print("demo: " + InstalledPrograms.NO_HAPROXY + ", so the nodes have no proxy: install the package haproxy");
+            out.print("demo: " + InstalledPrograms.NO_HAPROXY
+                    + ", so the nodes have no proxy: install the package haproxy");
         }
         return programs.haproxy().map(haproxy -> new HaproxyFleet(haproxy, directory, nodes));
     }

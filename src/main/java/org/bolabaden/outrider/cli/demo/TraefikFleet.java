@@ -14,7 +14,10 @@ record TraefikFleet(Path traefik, Optional<Path> haproxy, Path directory, List<D
     @Override
     public List<Integer> ports() {
         return List.of(
-                DemoNode.EDGE_PORT, TraefikDemoConfigWriter.TRAEFIK_API_PORT, TraefikDemoConfigWriter.HAPROXY_PORT, TraefikDemoConfigWriter.HOP_PORT);
+                DemoNode.EDGE_PORT,
+                TraefikDemoConfigWriter.TRAEFIK_API_PORT,
+                TraefikDemoConfigWriter.HAPROXY_PORT,
+                TraefikDemoConfigWriter.HOP_PORT);
     }
 
     @Override

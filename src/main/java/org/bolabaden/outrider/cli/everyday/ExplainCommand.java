@@ -12,15 +12,15 @@ import java.util.Optional;
 import org.bolabaden.outrider.cli.client.Json;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
-import org.bolabaden.outrider.cli.offline.CurrentDrainsLoader;
 import org.bolabaden.outrider.cli.offline.BackendHealthSnapshot;
+import org.bolabaden.outrider.cli.offline.CurrentDrainsLoader;
 import org.bolabaden.outrider.cli.offline.LoadedConfiguration;
 import org.bolabaden.outrider.cli.offline.OneShotHealthCheck;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.ContainerConnectionHint;
+import org.bolabaden.outrider.cli.text.DiscoveredRouteText;
 import org.bolabaden.outrider.cli.text.RedisPrimaryText;
 import org.bolabaden.outrider.cli.text.RequestTraceText;
-import org.bolabaden.outrider.cli.text.DiscoveredRouteText;
 import org.bolabaden.outrider.cli.text.StatusTable;
 import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -29,8 +29,8 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.drain.DrainTargetParser;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.health.verdicts.RiseFallThresholds;
+import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.plan.EffectiveBackends;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.api.json.BackendTrafficDetails;
@@ -65,8 +65,8 @@ public final class ExplainCommand extends JsonOutputBaseCommand {
         } catch (SidecarClient.NotRunningException notRunning) {
             LoadedConfiguration configured = LoadedConfiguration.load(files(), terminal()::remark);
             Service found = HostPathRoute.find(configured.registry().services().values(), host)
-                    .orElseThrow(
-                            () -> new IOException(DrainTargetParser.noService(host, configured.registry()), notRunning));
+                    .orElseThrow(() ->
+                            new IOException(DrainTargetParser.noService(host, configured.registry()), notRunning));
             terminal().remark("no sidecar runs here, so each backend is checked once now:");
             response = Json.tree(checkNow(configured, found, terminal().err()));
         }

@@ -33,17 +33,17 @@ import org.bolabaden.outrider.cli.offline.BackendHealthSnapshot;
 import org.bolabaden.outrider.cli.offline.OfflinePlan;
 import org.bolabaden.outrider.cli.offline.RunningSidecarOptions;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.ConfigFileKind;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.load.warnings.ApiListenAddressWarning;
 import org.bolabaden.outrider.config.registry.load.warnings.ConfigurationWarnings;
 import org.bolabaden.outrider.config.registry.load.warnings.IgnoredServicesFileWarning;
-import org.bolabaden.outrider.config.registry.load.warnings.ApiListenAddressWarning;
-import org.bolabaden.outrider.config.registry.load.warnings.NodeNameWarnings;
 import org.bolabaden.outrider.config.registry.load.warnings.MissingHaproxySocketWarning;
+import org.bolabaden.outrider.config.registry.load.warnings.NodeNameWarnings;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
-import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.health.drain.Drains;
@@ -127,8 +127,9 @@ public final class LintCommand extends JsonOutputBaseCommand {
             throws Exception {
         NodeSettings settings = files.settings();
         if (fetched.isEmpty()) {
-            boolean pulled =
-                    files.distribution().flatMap(RegistryDistributionSettings::git).isPresent();
+            boolean pulled = files.distribution()
+                    .flatMap(RegistryDistributionSettings::git)
+                    .isPresent();
             warn(List.of("services.yaml is not checked: "
                     + (pulled
                             ? "no commit was fetched from the git repository yet; 'outrider run' fetches it"
@@ -155,7 +156,8 @@ public final class LintCommand extends JsonOutputBaseCommand {
         warn(BasicAuthFile.faultsOf(registry.services().values(), settings));
         Optional<ActualState> haproxy = runningHaproxy(settings);
         warn(socketWarnings(settings, haproxy));
-        warn(haproxy.map(actual -> HealthCheckSuggestions.of(actual, registry.services().values()))
+        warn(haproxy.map(actual ->
+                        HealthCheckSuggestions.of(actual, registry.services().values()))
                 .orElse(List.of()));
         warn(PermissionAudit.lines(where, files, settings, registry));
         warn(PasswordlessSentinelCheck.lines(registry));
@@ -175,7 +177,8 @@ public final class LintCommand extends JsonOutputBaseCommand {
                 .ifPresent(template -> warn(RateLimitWarnings.of(models.apply(template))));
         warn(discoveryAdvice(settings));
         warn(releaseWarnings(haproxy, traefik));
-        List<RenderPreview> previews = ProxyConfigUpdaterFactory.forLint(settings, traefik).preview(templates, models);
+        List<RenderPreview> previews =
+                ProxyConfigUpdaterFactory.forLint(settings, traefik).preview(templates, models);
         previews.forEach(preview -> warn(preview.held().stream().toList()));
         warn(previews.stream()
                 .flatMap(

@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.warnings.InsecureAccessWarnings;
-import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.secret.Permissions;
 import org.bolabaden.outrider.support.secret.UntrustedWriters;
@@ -39,8 +39,8 @@ final class PermissionAudit {
             Set<Path> read = new TreeSet<>(files.watched());
             read.removeIf(Files::notExists);
             read.add(where);
-            lines.addAll(
-                    InsecureAccessWarnings.of(settings, registry, files.distribution().orElse(RegistryDistributionSettings.NONE)));
+            lines.addAll(InsecureAccessWarnings.of(
+                    settings, registry, files.distribution().orElse(RegistryDistributionSettings.NONE)));
             lines.addAll(InsecureAccessWarnings.ofFiles(settings, registry, read, path -> writers(path, trusted)));
         }
         lines.addAll(InsecureAccessWarnings.ofSockets(

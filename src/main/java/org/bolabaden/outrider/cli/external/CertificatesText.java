@@ -16,9 +16,8 @@ record CertificatesText(Terminal terminal, Instant now) {
         if (!all.shared()) {
             terminal.say("This node shares no certificates: watcher.yaml has no 'certificates:' section");
         } else if (all.certificates().isEmpty()) {
-            terminal.say(
-                    "The fleet has no certificate yet. Set certificates.email to have one requested for each host"
-                            + " name, or put your own into certificates.import_dir on one node");
+            terminal.say("The fleet has no certificate yet. Set certificates.email to have one requested for each host"
+                    + " name, or put your own into certificates.import_dir on one node");
         }
         if (!all.edge().isEmpty()) {
             terminal.say("");

@@ -35,8 +35,8 @@ final class DnsWithdrawCommand extends BaseCommand {
             left = new RemovedNodeCleanup(node, this::tell)
                     .withdraw(dns, settings.node().value(), System.getenv(), vertx.vertx());
         }
-        left.forEach(record -> terminal().remark(record + " stays, because this node has no record of that name to"
-                + " take over its traffic"));
+        left.forEach(record -> terminal()
+                .remark(record + " stays, because this node has no record of that name to" + " take over its traffic"));
         if (left.isEmpty()) {
             terminal().say("the zone has no record of " + node);
         }

@@ -13,8 +13,8 @@ import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.report.notify.Message;
-import org.bolabaden.outrider.report.notify.send.MessageSender;
 import org.bolabaden.outrider.report.notify.send.DeliveryOutcome;
+import org.bolabaden.outrider.report.notify.send.MessageSender;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -70,8 +70,8 @@ public final class NotifyCommand extends JsonOutputBaseCommand {
     }
 
     /** Sends the test messages one at a time, so that a user who watches a phone can tell which receiver delivered. */
-    private Map<NotificationReceiver, DeliveryOutcome> deliver(NodeSettings settings, List<NotificationReceiver> receivers)
-            throws Exception {
+    private Map<NotificationReceiver, DeliveryOutcome> deliver(
+            NodeSettings settings, List<NotificationReceiver> receivers) throws Exception {
         try (CommandVertx vertx = new CommandVertx()) {
             MessageSender sender = new MessageSender(vertx.vertx());
             Map<NotificationReceiver, DeliveryOutcome> outcomes = new LinkedHashMap<>();

@@ -25,7 +25,8 @@ public record ServiceImporter(String node, RunningTraefikConfig traefik) {
      * @param environment the variables for the Compose files
      * @throws ConfigurationException if one of the files cannot be read
      */
-    public List<ImportResult> ofFiles(List<SourceFile> sources, Map<String, String> environment, ComposeConfigRunner compose)
+    public List<ImportResult> ofFiles(
+            List<SourceFile> sources, Map<String, String> environment, ComposeConfigRunner compose)
             throws ConfigurationException {
         ImportSources files = ImportSources.read(sources);
         List<ComposeProject> projects = ComposeProject.read(files.others(), environment, compose);

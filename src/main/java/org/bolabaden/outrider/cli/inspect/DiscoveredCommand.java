@@ -53,7 +53,8 @@ public final class DiscoveredCommand extends JsonOutputBaseCommand {
         PrintWriter out = terminal.out();
         all.routes()
                 .forEach(route -> out.printf(
-                        "%s  %s%n", terminal.strong("%-36s".formatted(route.service())), DiscoveredRouteText.origin(route)));
+                        "%s  %s%n",
+                        terminal.strong("%-36s".formatted(route.service())), DiscoveredRouteText.origin(route)));
         // A sidecar of an earlier release reports neither passthrough routes nor ports.
         List<DiscoveredJson.Passed> passed = Objects.requireNonNullElse(all.passed(), List.of());
         List<DiscoveredJson.Port> ports = Objects.requireNonNullElse(all.ports(), List.of());
@@ -131,7 +132,10 @@ public final class DiscoveredCommand extends JsonOutputBaseCommand {
             terminal.out()
                     .printf(
                             "%s  %s%n",
-                            name, hop.reason().isEmpty() ? "PROXY, with the client's address" : "client's address passed by headers");
+                            name,
+                            hop.reason().isEmpty()
+                                    ? "PROXY, with the client's address"
+                                    : "client's address passed by headers");
             hop.detour().ifPresent(via -> terminal.say("  no direct link: requests are relayed through " + via));
             if (!hop.reason().isEmpty()) {
                 terminal.say("  " + hop.reason());

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
-import org.bolabaden.outrider.cli.offline.CurrentDrainsLoader;
 import org.bolabaden.outrider.cli.offline.BackendHealthSnapshot;
+import org.bolabaden.outrider.cli.offline.CurrentDrainsLoader;
 import org.bolabaden.outrider.cli.offline.LoadedConfiguration;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.StatusTable;
@@ -26,8 +26,8 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.DrainTarget;
-import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.DrainTargetParser;
+import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
@@ -67,7 +67,8 @@ public final class SimulateCommand extends JsonOutputBaseCommand {
         BackendHealthSnapshot known = BackendHealthSnapshot.ask(sidecar, registry);
         Drains drains = CurrentDrainsLoader.ask(sidecar, configured.settings());
         Map<BackendId, BackendVerdict> verdicts = new HashMap<>(known.verdicts());
-        dead.forEach(id -> verdicts.put(id, BackendHealthSnapshot.verdict(BackendVerdict.Status.DOWN, "simulated as down")));
+        dead.forEach(
+                id -> verdicts.put(id, BackendHealthSnapshot.verdict(BackendVerdict.Status.DOWN, "simulated as down")));
         Plan now = known.plan(configured.settings(), registry, drains);
         Plan then = BackendHealthSnapshot.plan(configured.settings(), withOpenTurns(registry), verdicts, drains);
         if (!json() && !known.fromSidecar()) {

@@ -101,7 +101,9 @@ public abstract class HostScriptCommand extends BaseCommand {
                 description = "The address for that node's first DNS record")
         List<String> publicAddresses = new ArrayList<>();
 
-        @Option(names = "--anyway", description = "Continue despite unknown keys in Traefik's files or new problems on a node")
+        @Option(
+                names = "--anyway",
+                description = "Continue despite unknown keys in Traefik's files or new problems on a node")
         boolean anyway;
     }
 

@@ -55,7 +55,8 @@ record NodeSettingsSnapshot(SortedMap<String, String> texts) {
                                     .map(key -> "has the empty section " + key + ", which Traefik refuses"),
                             InvalidConfigKeyFinder.unknown(tree)
                                     .filter(_ -> !allowUnknownKeys)
-                                    .map(key -> "has the unknown key " + key + "; if your Traefik supports that key, use --anyway"))
+                                    .map(key -> "has the unknown key " + key
+                                            + "; if your Traefik supports that key, use --anyway"))
                     .filter(_ -> isDynamic(file))
                     .findFirst();
         } catch (MarkedYamlEngineException invalid) {

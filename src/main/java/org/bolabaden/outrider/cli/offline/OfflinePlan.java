@@ -87,9 +87,7 @@ public record OfflinePlan(
         SidecarClient sidecar = new SidecarClient(configured.settings());
         BackendHealthSnapshot known = BackendHealthSnapshot.ask(sidecar, configured.registry());
         Plan plan = known.plan(
-                configured.settings(),
-                configured.registry(),
-                CurrentDrainsLoader.ask(sidecar, configured.settings()));
+                configured.settings(), configured.registry(), CurrentDrainsLoader.ask(sidecar, configured.settings()));
         LiveRouterPlanner traefik = LiveRouterPlanner.asked(configured.settings());
         return new OfflinePlan(
                 configured,

@@ -64,7 +64,8 @@ public final class ImportCommand extends BaseCommand {
         NodeSettings settings = files().settings();
         RunningTraefikConfig routers =
                 traefik == null ? RunningTraefikConfig.NONE : RunningTraefikConfig.read(TraefikApi.at(traefik)::list);
-        ServiceImporter reader = new ServiceImporter(node == null ? settings.node().value() : node, routers);
+        ServiceImporter reader =
+                new ServiceImporter(node == null ? settings.node().value() : node, routers);
         List<SourceFile> sources = sources();
         List<ImportResult> findings = files.isEmpty()
                 ? reader.ofContainers(new DockerApi(docker).containers())

@@ -21,7 +21,8 @@ public final class DiscoveredRouteText {
                 + guard(route)
                 + (route.apart().isEmpty()
                         ? ""
-                        : "; " + String.join(", ", route.apart()) + " has another application under the same host name");
+                        : "; " + String.join(", ", route.apart())
+                                + " has another application under the same host name");
     }
 
     private static String guard(DiscoveredJson.Route route) {

@@ -14,7 +14,8 @@ public final class DistributionMetrics {
     private DistributionMetrics() {}
 
     /** Registers the metrics of distribution. */
-    public static void register(RegistryReloadStage registry, GitPollingStage distribution, DynamicSeriesMeters meters) {
+    public static void register(
+            RegistryReloadStage registry, GitPollingStage distribution, DynamicSeriesMeters meters) {
         meters.gauges(
                 "outrider.registry.info",
                 "1; the version of the running services.yaml is in the label, equal on nodes with equal files.",

@@ -125,7 +125,10 @@ public final class GitBranchPuller implements AutoCloseable {
                 "the repository has no branch '" + wanted.branch() + "'; push one, or set branch in distribution.yaml");
     }
 
-    private Look fetch(BareGitClone clone, RegistryDistributionSettings.Git wanted, Optional<GitCheckoutDirectories.Present> present)
+    private Look fetch(
+            BareGitClone clone,
+            RegistryDistributionSettings.Git wanted,
+            Optional<GitCheckoutDirectories.Present> present)
             throws FetchException, IOException {
         boolean used = clone.exists();
         try {
@@ -141,7 +144,10 @@ public final class GitBranchPuller implements AutoCloseable {
         }
     }
 
-    private Look take(BareGitClone clone, RegistryDistributionSettings.Git wanted, Optional<GitCheckoutDirectories.Present> present)
+    private Look take(
+            BareGitClone clone,
+            RegistryDistributionSettings.Git wanted,
+            Optional<GitCheckoutDirectories.Present> present)
             throws FetchException, IOException {
         String commit = clone.fetch(wanted);
         try {

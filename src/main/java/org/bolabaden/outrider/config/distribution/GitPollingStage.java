@@ -20,8 +20,8 @@ import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -259,7 +259,8 @@ public final class GitPollingStage implements Stage {
             events.emit(Event.warn("registry_fetch_failed")
                     .reason(failure.reason()
                             + pull.here()
-                                    .map(here -> "; commit " + GitBranchPuller.shortened(here.commit()) + " stays checked out")
+                                    .map(here -> "; commit " + GitBranchPuller.shortened(here.commit())
+                                            + " stays checked out")
                                     .orElse("")));
         }
         error = Optional.of(failure);
@@ -270,7 +271,8 @@ public final class GitPollingStage implements Stage {
         if (!now.equals(conflicts)) {
             events.emit(
                     now.isEmpty()
-                            ? Event.info("registry_conflict_ended").reason("the edit conflict is resolved: no conflict copy is left")
+                            ? Event.info("registry_conflict_ended")
+                                    .reason("the edit conflict is resolved: no conflict copy is left")
                             : Event.warn("registry_conflict")
                                     .reason(now + ": two nodes changed the same file, and the losing edit is in"
                                             + " this conflict copy, which Outrider ignores; merge it into the"

@@ -16,7 +16,10 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param nodes the only nodes whose containers serve the host, whatever their labels call them; empty for all nodes
  */
 public record DiscoveredHostSettings(
-        BalanceAlgorithm balance, Optional<Check.Http> check, List<MaintenanceWindow> maintenance, List<NodeName> nodes) {
+        BalanceAlgorithm balance,
+        Optional<Check.Http> check,
+        List<MaintenanceWindow> maintenance,
+        List<NodeName> nodes) {
     /** The defaults for a host that has no entry in services.yaml. */
     public static final DiscoveredHostSettings STANDARD =
             new DiscoveredHostSettings(BalanceAlgorithm.ROUNDROBIN, Optional.empty(), List.of(), List.of());

@@ -106,7 +106,11 @@ public record Service(
 
     /** Creates a service for containers on several nodes, with nothing but their addresses. */
     public static Service ofContainers(
-            ServiceName name, ServicesYamlSection section, OptionalInt port, List<Backend> backends, ReplicaMode copies) {
+            ServiceName name,
+            ServicesYamlSection section,
+            OptionalInt port,
+            List<Backend> backends,
+            ReplicaMode copies) {
         return ofContainers(name, section, port, backends, copies, false);
     }
 
@@ -210,10 +214,11 @@ public record Service(
 
     /** Returns the host names and patterns that the service serves. A tcp service is matched by SNI. */
     public List<HostPattern> hosts() {
-        List<String> own =
-                section == ServicesYamlSection.HTTP && !isFollowed() && site.reach().hosts().isEmpty()
-                        ? List.of(name.value())
-                        : site.reach().hosts();
+        List<String> own = section == ServicesYamlSection.HTTP
+                        && !isFollowed()
+                        && site.reach().hosts().isEmpty()
+                ? List.of(name.value())
+                : site.reach().hosts();
         if (own.size() == 1 && aliases.isEmpty() && site.changes().redirects().isEmpty()) {
             return List.of(new HostPattern(own.getFirst()));
         }

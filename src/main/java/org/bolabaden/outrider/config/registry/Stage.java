@@ -2,8 +2,8 @@ package org.bolabaden.outrider.config.registry;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 
 /** A part of the sidecar that runs from its start to its stop, and follows the configuration in force. */
 public interface Stage extends AutoCloseable {

@@ -12,9 +12,9 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.fleet.discovery.connectivity.CheckStreak;
 import org.bolabaden.outrider.fleet.discovery.connectivity.TlsHelloProbe;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
+import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.ratelimit.RecentTraefikLatency;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
-import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**

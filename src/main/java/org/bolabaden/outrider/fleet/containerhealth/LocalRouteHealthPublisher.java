@@ -57,9 +57,11 @@ final class LocalRouteHealthPublisher {
     }
 
     private void publish() {
-        publisher.accept(
-                Stream.of(healthy.stream(), closed.stream().map(LocalRouteHealthPublisher::closedEntry), conditions.stream())
-                        .flatMap(Function.identity())
-                        .collect(Collectors.toSet()));
+        publisher.accept(Stream.of(
+                        healthy.stream(),
+                        closed.stream().map(LocalRouteHealthPublisher::closedEntry),
+                        conditions.stream())
+                .flatMap(Function.identity())
+                .collect(Collectors.toSet()));
     }
 }

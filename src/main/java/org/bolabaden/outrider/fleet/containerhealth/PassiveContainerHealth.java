@@ -27,7 +27,8 @@ record PassiveContainerHealth(LocalRouteContainer container, List<CheckStreak> p
 
     /** Returns true if the port check of each of the container's servers has failed. */
     boolean isClosed() {
-        return container.kind() == LocalRouteContainer.Kind.SERVERS && ports.stream().allMatch(port -> port.failures() > 0);
+        return container.kind() == LocalRouteContainer.Kind.SERVERS
+                && ports.stream().allMatch(port -> port.failures() > 0);
     }
 
     private ProbeNeed closed() {

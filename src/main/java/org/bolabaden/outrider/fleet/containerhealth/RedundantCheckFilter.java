@@ -25,13 +25,13 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityLi
 import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
-import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.health.probe.CheckThrottlePolicy;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeMetrics;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
@@ -227,7 +227,8 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         return Optional.of(new CheckThrottlePolicy(budget.get(), urgency(backend.id(), doubted, budget.get())));
     }
 
-    private synchronized CheckThrottlePolicy.Urgency urgency(BackendId id, boolean doubted, TraefikProbeRateLimiter budget) {
+    private synchronized CheckThrottlePolicy.Urgency urgency(
+            BackendId id, boolean doubted, TraefikProbeRateLimiter budget) {
         DiscoveredBackend name = names.get(id);
         return health.of(id)
                 .map(known -> name == null

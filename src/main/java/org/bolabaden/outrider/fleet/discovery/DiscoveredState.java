@@ -15,22 +15,22 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.advertised.PeerTraefikUrlValidator;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.hops.ClientIpForwardingAdvice;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingChangeEvents;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
 import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
-import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.PeerTraefikUrlValidator;
 import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.HealthCheckRateLimit;
 import org.bolabaden.outrider.fleet.discovery.services.RejectedHostClaimRules;
 import org.bolabaden.outrider.fleet.discovery.services.RouteEvents;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
-import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
@@ -96,7 +96,8 @@ public record DiscoveredState(
     public static DiscoveredState ofFiles(Configuration files) {
         return of(
                 files,
-                new DiscoveredServicesMergeResult.Input(Map.of(), Map.of(), HopProbeSnapshot.NOTHING, "", DeadAndRenamedNodes.ALL_ALIVE),
+                new DiscoveredServicesMergeResult.Input(
+                        Map.of(), Map.of(), HopProbeSnapshot.NOTHING, "", DeadAndRenamedNodes.ALL_ALIVE),
                 ForwardingMethodSelector.of(files.settings(), files.registry(), Map.of(), HopProbeSnapshot.NOTHING),
                 new DiscoveredServicesMergeResult(List.of(), List.of(), List.of(), files.registry()),
                 Optional.empty(),

@@ -29,7 +29,8 @@ public record HostNameOwnersFile(Optional<NodeName> self, Map<NodeName, Instant>
         HostNameOwnersFile toOwners() {
             Map<NodeName, Instant> deaths = new TreeMap<>();
             dead.forEach((name, alive) -> deaths.put(new NodeName(name), alive));
-            return new HostNameOwnersFile(node.filter(HostName::isValid).map(NodeName::new), deaths, new TreeMap<>(pools));
+            return new HostNameOwnersFile(
+                    node.filter(HostName::isValid).map(NodeName::new), deaths, new TreeMap<>(pools));
         }
     }
 

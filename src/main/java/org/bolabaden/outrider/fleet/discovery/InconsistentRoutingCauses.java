@@ -88,9 +88,8 @@ record InconsistentRoutingCauses(NodeName self, DiscoveredState state, Instant n
         if (variants(route)
                 .anyMatch(variant -> route.nodes().stream()
                         .anyMatch(node -> !node.equals(self) && !variant.edges().containsKey(node)))) {
-            return Optional.of(
-                    "this node cannot forward requests to every copy; 'outrider discovered' shows how it"
-                            + " reaches each node");
+            return Optional.of("this node cannot forward requests to every copy; 'outrider discovered' shows how it"
+                    + " reaches each node");
         }
         if (route.nodes().indexOf(self) > 0 && !canPassOver(route)) {
             return Optional.of("another router has the priority just above that of "

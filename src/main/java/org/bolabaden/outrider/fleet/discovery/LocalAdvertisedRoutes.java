@@ -11,19 +11,19 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouteValidator;
 import org.bolabaden.outrider.fleet.discovery.advertised.HostPatternSharingReport;
 import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.MissingRouteGracePeriod;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouteValidator;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.MissingRouteGracePeriod;
 import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
-import org.bolabaden.outrider.fleet.discovery.localroutes.TraefikForwardingSettingsReader;
-import org.bolabaden.outrider.fleet.discovery.localroutes.NodePublicEntryPoints;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
+import org.bolabaden.outrider.fleet.discovery.localroutes.NodePublicEntryPoints;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouterSharingRules;
+import org.bolabaden.outrider.fleet.discovery.localroutes.TraefikForwardingSettingsReader;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -55,7 +55,10 @@ public final class LocalAdvertisedRoutes {
     }
 
     private LocalAdvertisedRoutes(
-            HopSecret mark, MissingRouteGracePeriod missed, Optional<Judgement> last, Optional<NodeRouteAdvertisement> offers) {
+            HopSecret mark,
+            MissingRouteGracePeriod missed,
+            Optional<Judgement> last,
+            Optional<NodeRouteAdvertisement> offers) {
         this.mark = mark;
         this.missed = missed;
         this.last = last;
@@ -69,7 +72,10 @@ public final class LocalAdvertisedRoutes {
      */
     public static LocalAdvertisedRoutes restored(Optional<NodeRouteAdvertisement> known, HopSecret newMark) {
         return new LocalAdvertisedRoutes(
-                known.flatMap(NodeRouteAdvertisement::mark).orElse(newMark), MissingRouteGracePeriod.NONE, Optional.empty(), known);
+                known.flatMap(NodeRouteAdvertisement::mark).orElse(newMark),
+                MissingRouteGracePeriod.NONE,
+                Optional.empty(),
+                known);
     }
 
     /**

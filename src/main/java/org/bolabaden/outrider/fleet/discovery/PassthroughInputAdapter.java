@@ -14,27 +14,27 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalOnlyRules;
 import org.bolabaden.outrider.fleet.discovery.localroutes.NodePublicEntryPoints;
 import org.bolabaden.outrider.fleet.discovery.localroutes.PassthroughSharingRules;
 import org.bolabaden.outrider.fleet.discovery.passthrough.HaproxyRelays;
 import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
-import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughPeers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
+import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
 import org.bolabaden.outrider.fleet.discovery.services.TcpRouterHosts;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
 import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.bolabaden.outrider.support.names.HostResolver;
 
 /** Gives the decision on passed names what discovery knows of this node's Traefik and of the fleet. Pure. */
@@ -64,7 +64,8 @@ public final class PassthroughInputAdapter {
     }
 
     /** Describes the other nodes, as far as passing connections through needs it. */
-    public static PassthroughPeers fleet(Configuration files, ForwardingMethodSelector fleet, UnavailablePassthroughReplicas outages) {
+    public static PassthroughPeers fleet(
+            Configuration files, ForwardingMethodSelector fleet, UnavailablePassthroughReplicas outages) {
         Set<String> claimed = fleet.offers().values().stream()
                 .flatMap(PassthroughInputAdapter::claimedHosts)
                 .collect(Collectors.toSet());
@@ -111,7 +112,8 @@ public final class PassthroughInputAdapter {
         return nodeOffers.passed().claims().stream().map(claim -> claim.name().host());
     }
 
-    private static PassthroughPeers.Peer peer(NodeRouteAdvertisement nodeOffers, Set<String> claimed, HopProbeSnapshot known) {
+    private static PassthroughPeers.Peer peer(
+            NodeRouteAdvertisement nodeOffers, Set<String> claimed, HopProbeSnapshot known) {
         Endpoint edge = Endpoint.of(nodeOffers.edge());
         return new PassthroughPeers.Peer(
                 NodeAddresses.addresses(Stream.of(edge.host()), known.resolved()).stream()

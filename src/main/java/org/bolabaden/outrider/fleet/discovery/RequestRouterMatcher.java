@@ -11,10 +11,10 @@ import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination.OfService;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination.OtherRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.services.CompetingRouter;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
@@ -118,7 +118,8 @@ record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, R
                         closed.priority(),
                         CompetingRouter.Kind.STAND_IN,
                         true,
-                        new OtherRouter("is refused here: " + TraefikRuleRedactor.of(closed.rule()) + " " + why(closed))));
+                        new OtherRouter(
+                                "is refused here: " + TraefikRuleRedactor.of(closed.rule()) + " " + why(closed))));
     }
 
     private String why(NodeForwardingConfig.Closed closed) {
@@ -161,7 +162,8 @@ record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, R
     }
 
     private static RequestDestination yours(String router, Rule rule, String why) {
-        return new OtherRouter("goes to your router '" + router + "' by " + TraefikRuleRedactor.of(rule.text()) + ", " + why);
+        return new OtherRouter(
+                "goes to your router '" + router + "' by " + TraefikRuleRedactor.of(rule.text()) + ", " + why);
     }
 
     private Stream<SharedRoute> shared() {

@@ -25,8 +25,9 @@ public record ContainerUpdateAnnouncement(ContainerUpdatePhase step, long number
 
     /** Returns what the containers of each update ask for: by step, and the latest update first. Other entries are left out. */
     public static Map<ContainerUpdateAnnouncement, Set<String>> read(Stream<String> entries) {
-        Map<ContainerUpdateAnnouncement, Set<String>> requests = new TreeMap<>(Comparator.comparing(ContainerUpdateAnnouncement::step)
-                .thenComparing(ContainerUpdateAnnouncement::number, Comparator.reverseOrder()));
+        Map<ContainerUpdateAnnouncement, Set<String>> requests =
+                new TreeMap<>(Comparator.comparing(ContainerUpdateAnnouncement::step)
+                        .thenComparing(ContainerUpdateAnnouncement::number, Comparator.reverseOrder()));
         entries.filter(entry -> entry.startsWith(":"))
                 .map(ENTRY::matcher)
                 .filter(Matcher::matches)

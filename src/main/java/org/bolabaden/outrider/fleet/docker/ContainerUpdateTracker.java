@@ -25,7 +25,8 @@ final class ContainerUpdateTracker {
     private List<Container> lately = List.of();
     private List<Container> lastListed = List.of();
 
-    private record Update(Container old, Set<String> requests, ContainerUpdatePhase step, boolean ended, Instant since) {
+    private record Update(
+            Container old, Set<String> requests, ContainerUpdatePhase step, boolean ended, Instant since) {
         Update at(ContainerUpdatePhase next, Instant now) {
             return new Update(old, requests, next, true, next == step ? since : now);
         }
@@ -75,7 +76,9 @@ final class ContainerUpdateTracker {
     boolean died(String name, Instant now) {
         return byContainer.computeIfPresent(
                         name,
-                        (_, update) -> update.step() == ContainerUpdatePhase.STARTED ? null : update.at(ContainerUpdatePhase.STOPPED, now))
+                        (_, update) -> update.step() == ContainerUpdatePhase.STARTED
+                                ? null
+                                : update.at(ContainerUpdatePhase.STOPPED, now))
                 != null;
     }
 
@@ -105,9 +108,12 @@ final class ContainerUpdateTracker {
             boolean ready = successors.stream().allMatch(one -> one.health() == Container.Health.READY);
             return successors.stream().anyMatch(ContainerUpdateTracker::isSick)
                     ? Optional.empty()
-                    : Optional.of(update.at(ready ? ContainerUpdatePhase.STARTED : ContainerUpdatePhase.UNDER_WAY, now));
+                    : Optional.of(
+                            update.at(ready ? ContainerUpdatePhase.STARTED : ContainerUpdatePhase.UNDER_WAY, now));
         }
-        ContainerUpdatePhase step = created.stream().anyMatch(update::isContinuedBy) ? ContainerUpdatePhase.UNDER_WAY : ContainerUpdatePhase.STOPPED;
+        ContainerUpdatePhase step = created.stream().anyMatch(update::isContinuedBy)
+                ? ContainerUpdatePhase.UNDER_WAY
+                : ContainerUpdatePhase.STOPPED;
         return update.step() == ContainerUpdatePhase.STARTED ? Optional.empty() : Optional.of(update.at(step, now));
     }
 

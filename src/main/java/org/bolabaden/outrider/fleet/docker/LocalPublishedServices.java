@@ -10,9 +10,9 @@ import java.util.function.Function;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -78,7 +78,8 @@ public record LocalPublishedServices(
     }
 
     /** Creates the services of containers of which nothing else is known. */
-    public LocalPublishedServices(List<PublishedPortService> offers, List<NotReached> home, Map<String, ReplicaMode> routers) {
+    public LocalPublishedServices(
+            List<PublishedPortService> offers, List<NotReached> home, Map<String, ReplicaMode> routers) {
         this(offers, home, routers, List.of());
     }
 

@@ -190,22 +190,25 @@ public final class OutriderLabels {
     }
 
     private static PublishedPortService site(String host, int published) {
-        return new PublishedPortService(ServicesYamlSection.HTTP, host.toLowerCase(Locale.ROOT), 0, published, Optional.empty());
+        return new PublishedPortService(
+                ServicesYamlSection.HTTP, host.toLowerCase(Locale.ROOT), 0, published, Optional.empty());
     }
 
     /** A port that both labels name is one service, which keeps the name that {@code outrider.tcp} gives it. */
     private static Stream<TcpLabelPortMapping> portsOf(Container container, String label) {
         return TcpLabelPortMapping.of(container, label).stream()
-                .filter(port ->
-                        label.equals(TCP) || !TcpLabelPortMapping.of(container, TCP).contains(port));
+                .filter(port -> label.equals(TCP)
+                        || !TcpLabelPortMapping.of(container, TCP).contains(port));
     }
 
-    private static PublishedPortService atPort(Container container, String label, TcpLabelPortMapping port, int published) {
+    private static PublishedPortService atPort(
+            Container container, String label, TcpLabelPortMapping port, int published) {
         boolean numbered = container.label(label).orElse("").contains(",")
                 || (label.equals(PUBLIC_TCP) && container.label(TCP).isPresent());
         return new PublishedPortService(
                         ServicesYamlSection.TCP,
-                        PublishedPortService.asName(numbered ? container.name() + "-" + port.inside() : container.name()),
+                        PublishedPortService.asName(
+                                numbered ? container.name() + "-" + port.inside() : container.name()),
                         port.clients(),
                         published,
                         Optional.empty(),

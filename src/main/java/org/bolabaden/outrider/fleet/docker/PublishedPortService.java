@@ -57,7 +57,8 @@ public record PublishedPortService(
     }
 
     /** Creates a container's service that matches any Compose project, and counts as first seen at the epoch. */
-    public PublishedPortService(ServicesYamlSection section, String name, int port, int published, Optional<Instant> gone) {
+    public PublishedPortService(
+            ServicesYamlSection section, String name, int port, int published, Optional<Instant> gone) {
         this(section, name, port, published, gone, Optional.empty(), Instant.EPOCH);
     }
 
@@ -127,7 +128,8 @@ public record PublishedPortService(
     }
 
     PublishedPortService withPublicPort(boolean open) {
-        return new PublishedPortService(section, name, port, published, gone, project, since, copies, open, unknownKeys);
+        return new PublishedPortService(
+                section, name, port, published, gone, project, since, copies, open, unknownKeys);
     }
 
     public PublishedPortService gone(Instant when) {

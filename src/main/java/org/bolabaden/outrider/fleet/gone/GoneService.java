@@ -13,7 +13,12 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  * @param drained whether the copy is drained, so that it is expected to stop
  */
 public record GoneService(
-        NodeName node, MissingServiceNotice missing, ServiceName service, boolean replaced, boolean forgotten, boolean drained) {
+        NodeName node,
+        MissingServiceNotice missing,
+        ServiceName service,
+        boolean replaced,
+        boolean forgotten,
+        boolean drained) {
 
     public StoredRouteClaimKey name() {
         return missing.name();
@@ -43,7 +48,8 @@ public record GoneService(
     boolean isCalled(String text) {
         return service.value().equalsIgnoreCase(text)
                 || (name().hasHost() && name().host().equalsIgnoreCase(text))
-                || (name().kind() == StoredRouteClaimKey.Kind.PASSED && name().id().equals(text.toLowerCase(Locale.ROOT)));
+                || (name().kind() == StoredRouteClaimKey.Kind.PASSED
+                        && name().id().equals(text.toLowerCase(Locale.ROOT)));
     }
 
     /** Returns the text that tells this copy from all others of the fleet. */
@@ -57,6 +63,8 @@ public record GoneService(
 
     /** Returns why the copy is gone, with its node. */
     public String sentence() {
-        return missing.absence() == MissingServiceReason.NODE_DEAD ? missing.why() : "on " + node + ", " + missing.why();
+        return missing.absence() == MissingServiceReason.NODE_DEAD
+                ? missing.why()
+                : "on " + node + ", " + missing.why();
     }
 }

@@ -87,7 +87,10 @@ public record GoneServiceEvents(Map<ServiceName, Outage> outages, Set<ServiceNam
         if (due) {
             events.add(Event.warn("route_lost")
                     .service(service)
-                    .reason(copies.stream().map(GoneService::sentence).distinct().collect(Collectors.joining("; "))));
+                    .reason(copies.stream()
+                            .map(GoneService::sentence)
+                            .distinct()
+                            .collect(Collectors.joining("; "))));
         }
         return new Outage(copies.getFirst(), worthIt ? known.since() : now, known.told() || due);
     }

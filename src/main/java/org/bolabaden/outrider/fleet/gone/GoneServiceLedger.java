@@ -19,7 +19,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param missing the names that each node has lost
  * @param forgotten the notes of {@code outrider forget}, the newest first
  */
-public record GoneServiceLedger(Map<NodeName, List<MissingServiceNotice>> missing, List<ForgottenServiceTombstone> forgotten) {
+public record GoneServiceLedger(
+        Map<NodeName, List<MissingServiceNotice>> missing, List<ForgottenServiceTombstone> forgotten) {
 
     /** The state in which nothing is gone. */
     public static final GoneServiceLedger EMPTY = new GoneServiceLedger(Map.of(), List.of());
@@ -43,7 +44,10 @@ public record GoneServiceLedger(Map<NodeName, List<MissingServiceNotice>> missin
 
     /** Takes over the peers' reports and this node's own names, and drops the nodes that have left the fleet. */
     public GoneServiceLedger after(
-            NodeName self, List<MissingServiceNotice> own, Set<NodeName> peers, Map<NodeName, GoneServicesReport> heard) {
+            NodeName self,
+            List<MissingServiceNotice> own,
+            Set<NodeName> peers,
+            Map<NodeName, GoneServicesReport> heard) {
         Map<NodeName, List<MissingServiceNotice>> next = new HashMap<>(missing);
         heard.forEach((node, report) -> next.put(node, report.missing()));
         next.keySet().retainAll(peers);
@@ -58,7 +62,8 @@ public record GoneServiceLedger(Map<NodeName, List<MissingServiceNotice>> missin
     /** Returns the ledger with a note for each of these names. */
     public GoneServiceLedger forgetting(List<GoneService> names, Instant now) {
         Stream<ForgottenServiceTombstone> added = names.stream()
-                .map(gone -> new ForgottenServiceTombstone(gone.node(), gone.name().id(), now, false));
+                .map(gone ->
+                        new ForgottenServiceTombstone(gone.node(), gone.name().id(), now, false));
         return new GoneServiceLedger(missing, merged(Stream.concat(forgotten.stream(), added)));
     }
 
@@ -80,10 +85,13 @@ public record GoneServiceLedger(Map<NodeName, List<MissingServiceNotice>> missin
 
     private static List<ForgottenServiceTombstone> merged(Stream<ForgottenServiceTombstone> notes) {
         return notes
-                .collect(Collectors.toMap(ForgottenServiceTombstone::ended, note -> note, (one, other) -> one.over() ? one : other))
+                .collect(Collectors.toMap(
+                        ForgottenServiceTombstone::ended, note -> note, (one, other) -> one.over() ? one : other))
                 .values()
                 .stream()
-                .sorted(Comparator.comparing(ForgottenServiceTombstone::at).reversed().thenComparing(ForgottenServiceTombstone::copy))
+                .sorted(Comparator.comparing(ForgottenServiceTombstone::at)
+                        .reversed()
+                        .thenComparing(ForgottenServiceTombstone::copy))
                 .limit(GoneServicesReportJson.MAX)
                 .toList();
     }

@@ -110,7 +110,8 @@ public record GoneServicesEvaluation(
     }
 
     /** A name of which Docker cannot tell ends with its service, even if its node is out of reach. */
-    private static boolean hasLapsed(MissingServiceNotice missing, Optional<RouteClaimOutcome> offer, boolean dead, Instant now) {
+    private static boolean hasLapsed(
+            MissingServiceNotice missing, Optional<RouteClaimOutcome> offer, boolean dead, Instant now) {
         boolean inService = offer.filter(
                         copy -> copy.claim().runs() ? !dead : copy.claim().source() == Claim.Source.OUTRIDER)
                 .isPresent();
@@ -131,7 +132,8 @@ public record GoneServicesEvaluation(
         }
         String why = offer.node() + " is dead: neither its Outrider nor its proxy answers";
         return Optional.ofNullable(dead.get(offer.node()))
-                .map(alive -> new MissingServiceNotice(StoredRouteClaimKey.of(offer), MissingServiceReason.NODE_DEAD, alive, why, ""));
+                .map(alive -> new MissingServiceNotice(
+                        StoredRouteClaimKey.of(offer), MissingServiceReason.NODE_DEAD, alive, why, ""));
     }
 
     private static GoneService judged(
@@ -169,7 +171,9 @@ public record GoneServicesEvaluation(
             case ROUTE -> {
                 ServiceName withRouter = named(name.host() + "_"
                         + name.asker().replaceFirst("@[^@]*$", "").replaceAll("[^A-Za-z0-9.-]", "-"));
-                yield offer.map(RouteClaimOutcome::whole).orElse(true) ? Stream.of(host, withRouter) : Stream.of(withRouter);
+                yield offer.map(RouteClaimOutcome::whole).orElse(true)
+                        ? Stream.of(host, withRouter)
+                        : Stream.of(withRouter);
             }
         };
     }

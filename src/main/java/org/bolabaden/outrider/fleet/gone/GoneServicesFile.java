@@ -33,7 +33,8 @@ public final class GoneServicesFile {
                                     .toReport()
                                     .missing()));
             return new GoneServiceLedger(
-                    missing, new GoneServicesReportJson(List.of(), forgotten).toReport().forgotten());
+                    missing,
+                    new GoneServicesReportJson(List.of(), forgotten).toReport().forgotten());
         }
     }
 

@@ -57,7 +57,8 @@ public record GoneServicesReportJson(
             return LowerCaseEnum.of(StoredRouteClaimKey.Kind.values(), kind).stream()
                     .map(known -> new MissingServiceNotice(
                             new StoredRouteClaimKey(known, host, port, line(asker)),
-                            LowerCaseEnum.of(MissingServiceReason.values(), absence).orElse(MissingServiceReason.UNKNOWN),
+                            LowerCaseEnum.of(MissingServiceReason.values(), absence)
+                                    .orElse(MissingServiceReason.UNKNOWN),
                             since,
                             line(why),
                             container.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,252}") ? container : ""));

@@ -31,7 +31,8 @@ public record LocalMissingServiceFinder(
 
     /** Returns the names that are missing now, given those of the last decision. */
     public List<MissingServiceNotice> after(List<MissingServiceNotice> before, Instant now) {
-        Set<String> offered = lacking.keySet().stream().map(StoredRouteClaimKey::id).collect(Collectors.toSet());
+        Set<String> offered =
+                lacking.keySet().stream().map(StoredRouteClaimKey::id).collect(Collectors.toSet());
         Map<String, MissingServiceNotice> all = new HashMap<>();
         lacking.forEach((name, since) -> all.put(name.id(), unknown(name, since)));
         before.forEach(known -> all.put(known.name().id(), known));
@@ -78,8 +79,8 @@ public record LocalMissingServiceFinder(
         // of it.
         Instant removed = known.absence().keepsClaim() ? now : known.since();
         return state.map(found -> ofContainer(name, known.since(), found))
-                .orElseGet(() ->
-                        MissingServiceNotice.removed(name, removed, states.news().vanishedContainer(name.asker(), name.host())));
+                .orElseGet(() -> MissingServiceNotice.removed(
+                        name, removed, states.news().vanishedContainer(name.asker(), name.host())));
     }
 
     private static MissingServiceNotice ofContainer(StoredRouteClaimKey name, Instant since, ContainerState state) {

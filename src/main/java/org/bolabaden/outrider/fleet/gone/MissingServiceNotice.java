@@ -11,7 +11,8 @@ import org.bolabaden.outrider.fleet.docker.UnreadyContainer;
  * @param why a sentence for the operator, in Docker's words if it has any
  * @param container the name of the container; empty if it is not known
  */
-public record MissingServiceNotice(StoredRouteClaimKey name, MissingServiceReason absence, Instant since, String why, String container) {
+public record MissingServiceNotice(
+        StoredRouteClaimKey name, MissingServiceReason absence, Instant since, String why, String container) {
 
     private static final String NOT_RESTORED = "the node was restored without its container";
     private static final String VANISHED = " was removed, while the rest of its Compose project runs";

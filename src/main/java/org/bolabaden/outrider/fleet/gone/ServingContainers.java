@@ -36,7 +36,8 @@ record ServingContainers(Map<String, List<RouteClaimOutcome>> byPlace, Set<Servi
     }
 
     /** A container for the whole host does not replace one for a path, whose visitors want another application. */
-    private static boolean replaces(RouteClaimOutcome other, StoredRouteClaimKey gone, Optional<RouteClaimOutcome> offer) {
+    private static boolean replaces(
+            RouteClaimOutcome other, StoredRouteClaimKey gone, Optional<RouteClaimOutcome> offer) {
         if (gone.kind() == StoredRouteClaimKey.Kind.ROUTE && other.name().kind() == StoredRouteClaimKey.Kind.ROUTE) {
             return offer.map(own -> own.claim().hasRuleOf(other.claim()) || (own.whole() && other.whole()))
                     .orElseGet(() -> other.whole() || other.name().equals(gone));

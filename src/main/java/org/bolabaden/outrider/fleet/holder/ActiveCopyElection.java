@@ -139,8 +139,9 @@ record ActiveCopyElection(
             return certain ? Optional.of(ActiveCopyEligibility.DOWN) : Optional.empty();
         }
         return check(copy.get())
-                .map(state ->
-                        state == ActiveCopyEligibility.UP && failsElsewhere(copy.get()) ? ActiveCopyEligibility.PARTLY_UP : state);
+                .map(state -> state == ActiveCopyEligibility.UP && failsElsewhere(copy.get())
+                        ? ActiveCopyEligibility.PARTLY_UP
+                        : state);
     }
 
     private boolean failsElsewhere(ElectionCandidate copy) {
@@ -167,7 +168,8 @@ record ActiveCopyElection(
                         .forEach(node -> seen(holder, node)
                                 .filter(state -> state == ActiveCopyEligibility.DOWN
                                         || (node.equals(fleet.self()) && wouldHearOfItsTurn(holder)))
-                                .ifPresent(state -> states.put(new ActiveCopyEligibility.Of(holder.place(), node), state))));
+                                .ifPresent(state ->
+                                        states.put(new ActiveCopyEligibility.Of(holder.place(), node), state))));
         return states;
     }
 

@@ -37,8 +37,10 @@ public record ElectionFleetView(
     /** Returns true once all peers have answered, or one that was not away itself, or the time is up. */
     boolean endsTheWait() {
         boolean informed = peers.stream()
-                .anyMatch(peer ->
-                        hears(peer) && report(peer).filter(RouteHolderElectionReport::unsure).isEmpty());
+                .anyMatch(peer -> hears(peer)
+                        && report(peer)
+                                .filter(RouteHolderElectionReport::unsure)
+                                .isEmpty());
         return heard.overdue()
                 || (hasAskedAll() && (informed || silent().findAny().isEmpty()));
     }

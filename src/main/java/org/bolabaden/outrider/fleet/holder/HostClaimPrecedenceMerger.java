@@ -40,11 +40,14 @@ public record HostClaimPrecedenceMerger(
      * @param recalled what nodes of an earlier release remember of this one
      * @param longDeadBefore a death ends ranks only once, or a node that is dead for one peer alone would renew them without end
      */
-    public List<HostClaimPrecedence> after(List<HostClaimPrecedence> stored, Stream<HostClaimPrecedence> recalled, Set<NodeName> longDeadBefore) {
+    public List<HostClaimPrecedence> after(
+            List<HostClaimPrecedence> stored, Stream<HostClaimPrecedence> recalled, Set<NodeName> longDeadBefore) {
         Map<HostClaimPrecedence.Of, HostClaimPrecedence> all = merged(stored, recalled);
         Map<HostClaimPrecedence.Of, Claim> present = claims.stream()
                 .collect(Collectors.toMap(
-                        HostClaimPrecedence.Of::new, claim -> claim, BinaryOperator.minBy(Comparator.comparing(Claim::since))));
+                        HostClaimPrecedence.Of::new,
+                        claim -> claim,
+                        BinaryOperator.minBy(Comparator.comparing(Claim::since))));
         all.replaceAll((id, rank) -> (longDead.contains(id.node()) && !longDeadBefore.contains(id.node()))
                         || (!rank.ended() && !present.containsKey(id) && hasLeft(id))
                 ? rank.end()
@@ -93,7 +96,8 @@ public record HostClaimPrecedenceMerger(
         return claim.source() == Claim.Source.OUTRIDER ? claim.id() : claim.application() + claim.guard();
     }
 
-    private Map<HostClaimPrecedence.Of, HostClaimPrecedence> merged(List<HostClaimPrecedence> stored, Stream<HostClaimPrecedence> recalled) {
+    private Map<HostClaimPrecedence.Of, HostClaimPrecedence> merged(
+            List<HostClaimPrecedence> stored, Stream<HostClaimPrecedence> recalled) {
         Stream<HostClaimPrecedence> told = fleet.peers().stream()
                 .flatMap(peer -> fleet.report(peer).stream())
                 .flatMap(report -> report.ranks().stream());
@@ -118,9 +122,11 @@ public record HostClaimPrecedenceMerger(
                         || ownBefore.stream().anyMatch(old -> old.id().equals(absent.id())));
     }
 
-    private HostClaimPrecedence rank(Claim claim, List<Claim> line, Map<HostClaimPrecedence.Of, HostClaimPrecedence> known) {
+    private HostClaimPrecedence rank(
+            Claim claim, List<Claim> line, Map<HostClaimPrecedence.Of, HostClaimPrecedence> known) {
         HostClaimPrecedence.Of id = new HostClaimPrecedence.Of(claim);
-        HostClaimPrecedence last = known.getOrDefault(id, new HostClaimPrecedence(id, 0, claim.since(), longDead.contains(claim.node())));
+        HostClaimPrecedence last =
+                known.getOrDefault(id, new HostClaimPrecedence(id, 0, claim.since(), longDead.contains(claim.node())));
         if (isOwn(id)) {
             Instant since = held(claim, known).orElseGet(() -> joining(claim, line, known));
             // The peers may have a rank that this node has lost.

@@ -23,7 +23,9 @@ public record PeerElectionReports(
 
     /** Creates the answers of a process that has not asked for long. */
     public PeerElectionReports(
-            Map<NodeName, Optional<RouteHolderElectionReport>> reports, Set<NodeName> answering, Set<NodeName> pending) {
+            Map<NodeName, Optional<RouteHolderElectionReport>> reports,
+            Set<NodeName> answering,
+            Set<NodeName> pending) {
         this(reports, answering, pending, false);
     }
 

@@ -57,8 +57,10 @@ record RouteHolderConflictCauses(RouteHolderElection decision, RouteHolderRecord
                 .filter(other -> decision.holders()
                         .anyMatch(its -> its.place().equals(other.place()) && !decision.refuses(its, other)))
                 .findFirst()
-                .map(other -> twoCopies(other, "also gets traffic, because its router has the same name but"
-                        + " a different rule from that of " + holder.id()));
+                .map(other -> twoCopies(
+                        other,
+                        "also gets traffic, because its router has the same name but"
+                                + " a different rule from that of " + holder.id()));
     }
 
     private Cause down(ElectionCandidate one) {

@@ -49,7 +49,8 @@ public record RouteHolderElection(
         Map<PortOrHostName, RouteHolderRecord> all = new TreeMap<>(heard.holders());
         all.values()
                 .removeIf(holder -> !holder.isAgreed() && !contenders.byPlace().containsKey(holder.place()));
-        RouteHolderElectionRules rules = new RouteHolderElectionRules(heard, fleet, contenders, removedHere, before.names());
+        RouteHolderElectionRules rules =
+                new RouteHolderElectionRules(heard, fleet, contenders, removedHere, before.names());
         boolean inherited = before.ledger().knowledge() == RouteHolderLedger.Knowledge.INHERITED;
         for (PortOrHostName place : contenders.byPlace().keySet()) {
             RouteHolderRecord known = all.get(place);
@@ -70,7 +71,8 @@ public record RouteHolderElection(
                 .map(RouteHolderRecord::place)
                 .toList()
                 .forEach(all::remove);
-        RouteHolderElection decided = new RouteHolderElection(heard.with(all, heard.notes()), fleet, contenders, checked);
+        RouteHolderElection decided =
+                new RouteHolderElection(heard.with(all, heard.notes()), fleet, contenders, checked);
         return new RouteHolderElection(
                 heard.with(all, new LocalCopyInfoUpdater(before.ledger(), decided).all()), fleet, contenders, checked);
     }
@@ -98,7 +100,8 @@ public record RouteHolderElection(
         boolean unsure = ledger.isUnsure();
         return agreed.isEmpty() && ledger.ranks().isEmpty() && !unsure
                 ? RouteHolderElectionReport.EMPTY
-                : new RouteHolderElectionReport(agreed, ledger.ranks(), ledger.addresses(), turns().toTell(agreed), own, unsure);
+                : new RouteHolderElectionReport(
+                        agreed, ledger.ranks(), ledger.addresses(), turns().toTell(agreed), own, unsure);
     }
 
     /** Returns what follows for the services. */

@@ -36,7 +36,8 @@ record RouteHolderElectionRules(
      * Returns the first record of a place; empty if it needs none, as a host does whose copies are a pool. It is a guess until the
      * container's node writes it. A node that has never heard a peer only guesses, so that it displaces no holder later.
      */
-    Optional<RouteHolderRecord> first(PortOrHostName place, Map<PortOrHostName, RouteHolderRecord> known, boolean inherited) {
+    Optional<RouteHolderRecord> first(
+            PortOrHostName place, Map<PortOrHostName, RouteHolderRecord> known, boolean inherited) {
         return known.values().stream()
                 .filter(other -> other.isAgreed()
                         && other.copies().isSingle()
@@ -48,8 +49,12 @@ record RouteHolderElectionRules(
     }
 
     private RouteHolderRecord recorded(
-            PortOrHostName place, ElectionCandidate first, Map<PortOrHostName, RouteHolderRecord> known, boolean inherited) {
-        ApplicationCopyId id = new ApplicationCopyId(nodeOfApplication(first, known), first.id().application());
+            PortOrHostName place,
+            ElectionCandidate first,
+            Map<PortOrHostName, RouteHolderRecord> known,
+            boolean inherited) {
+        ApplicationCopyId id = new ApplicationCopyId(
+                nodeOfApplication(first, known), first.id().application());
         boolean asked = fleet.hasAskedAll() && !ledger.waits();
         boolean writes = asked && ledger.hasHeardAPeer() && fleet.speaksFor(first.node()) && contenders.knowsOwn(place);
         RouteHolderRecord holder =

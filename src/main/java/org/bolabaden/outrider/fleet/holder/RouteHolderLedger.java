@@ -132,7 +132,8 @@ public record RouteHolderLedger(
     public RouteHolderLedger promoting(Map<HostClaimPrecedence.Of, Instant> heirs) {
         Map<HostClaimPrecedence.Of, HostClaimPrecedence> all = new TreeMap<>(HostClaimPrecedence.Of.ORDER);
         ranks.forEach(rank -> all.put(rank.claim(), rank));
-        heirs.forEach((heir, since) -> all.merge(heir, HostClaimPrecedence.first(heir, since), (last, _) -> last.at(since)));
+        heirs.forEach(
+                (heir, since) -> all.merge(heir, HostClaimPrecedence.first(heir, since), (last, _) -> last.at(since)));
         return with(List.copyOf(all.values()));
     }
 

@@ -73,7 +73,8 @@ public record RouteHolderRecord(
         refused = Set.copyOf(refused);
     }
 
-    static RouteHolderRecord first(PortOrHostName place, long term, ApplicationCopyId id, ReplicaMode copies, Standing standing) {
+    static RouteHolderRecord first(
+            PortOrHostName place, long term, ApplicationCopyId id, ReplicaMode copies, Standing standing) {
         return new RouteHolderRecord(
                 place, term, 0, id, copies, standing, Set.of(), new Names("", ""), new InTurn(id.node(), 0));
     }
@@ -136,7 +137,9 @@ public record RouteHolderRecord(
     }
 
     public List<ApplicationCopyId> sortedRefused() {
-        return refused.stream().sorted(Comparator.comparing(ApplicationCopyId::toString)).toList();
+        return refused.stream()
+                .sorted(Comparator.comparing(ApplicationCopyId::toString))
+                .toList();
     }
 
     /** Returns the newer of two records. The turn counts apart, since other nodes than the holder's pass it on. */
@@ -171,7 +174,8 @@ public record RouteHolderRecord(
         return revised(id, copies, removed ? Standing.REMOVED : standing, rivals, names);
     }
 
-    private RouteHolderRecord revised(ApplicationCopyId who, ReplicaMode word, Standing next, Set<ApplicationCopyId> others, Names name) {
+    private RouteHolderRecord revised(
+            ApplicationCopyId who, ReplicaMode word, Standing next, Set<ApplicationCopyId> others, Names name) {
         return equals(new RouteHolderRecord(place, term, revision, who, word, next, others, name, turn))
                 ? this
                 : new RouteHolderRecord(place, term, revision + 1, who, word, next, others, name, turn);
@@ -185,7 +189,8 @@ public record RouteHolderRecord(
 
     /** A holder that was not removed may come back with its old data, and is refused from now on. */
     RouteHolderRecord succeededBy(ElectionCandidate next, NodeName inTurn) {
-        Set<ApplicationCopyId> rivals = Stream.concat(refused.stream(), Stream.of(id).filter(_ -> standing != Standing.REMOVED))
+        Set<ApplicationCopyId> rivals = Stream.concat(
+                        refused.stream(), Stream.of(id).filter(_ -> standing != Standing.REMOVED))
                 .filter(one -> !one.covers(next.id()))
                 .collect(Collectors.toSet());
         return new RouteHolderRecord(

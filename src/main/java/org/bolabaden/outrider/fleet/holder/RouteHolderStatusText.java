@@ -21,8 +21,9 @@ record RouteHolderStatusText(RouteHolderElection decision, RouteHolderRecord hol
                 && decision.holders()
                         .filter(other -> !other.equals(holder)
                                 && decision.contenders().byPlace().containsKey(other.place()))
-                        .anyMatch(
-                                other -> new RouteHolderStatusText(decision, other).name().equalsIgnoreCase(name()));
+                        .anyMatch(other -> new RouteHolderStatusText(decision, other)
+                                .name()
+                                .equalsIgnoreCase(name()));
         return shared ? holder.place().detail() : name();
     }
 

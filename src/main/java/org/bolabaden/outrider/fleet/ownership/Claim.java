@@ -241,9 +241,10 @@ public record Claim(
     boolean ranksLike(Claim other) {
         Map<EntryPointScheme, Integer> own = requests.priorities();
         Map<EntryPointScheme, Integer> others = other.requests.priorities();
-        EntryPointScheme deciding = own.containsKey(EntryPointScheme.HTTPS) && others.containsKey(EntryPointScheme.HTTPS)
-                ? EntryPointScheme.HTTPS
-                : EntryPointScheme.HTTP;
+        EntryPointScheme deciding =
+                own.containsKey(EntryPointScheme.HTTPS) && others.containsKey(EntryPointScheme.HTTPS)
+                        ? EntryPointScheme.HTTPS
+                        : EntryPointScheme.HTTP;
         return own.containsKey(deciding) && own.get(deciding).equals(others.get(deciding));
     }
 

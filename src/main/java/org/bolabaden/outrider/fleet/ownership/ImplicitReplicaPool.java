@@ -14,11 +14,10 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 public record ImplicitReplicaPool(ServiceName service, String name, List<NodeName> nodes, Labels labels) {
     /** The labels that made the pool. Each kind has its own way to say what the copies are. */
     public enum Labels {
-        OF_TRAEFIK(
-                "If the copies have data of their own, label them outrider.copies=single, one-at-a-time or"
-                        + " this-node-only; if they are stateless, outrider.copies=pool. Without"
-                        + " discovery.docker, set the header "
-                        + ReplicaMode.HEADER + " by a middleware."),
+        OF_TRAEFIK("If the copies have data of their own, label them outrider.copies=single, one-at-a-time or"
+                + " this-node-only; if they are stateless, outrider.copies=pool. Without"
+                + " discovery.docker, set the header "
+                + ReplicaMode.HEADER + " by a middleware."),
         OF_OUTRIDER(
                 "Label databases outrider.copies=single, and copies without data outrider.copies=pool. Give two different applications different project names and ports.");
 

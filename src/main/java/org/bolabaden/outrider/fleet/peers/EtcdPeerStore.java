@@ -32,7 +32,8 @@ public final class EtcdPeerStore extends PeerStoreClient {
     private int member;
 
     /** Creates the client, which connects to etcd in its first round. */
-    public EtcdPeerStore(Vertx vertx, SharedStoreSettings.Etcd settings, Duration interval, NodeName self, Listener listener) {
+    public EtcdPeerStore(
+            Vertx vertx, SharedStoreSettings.Etcd settings, Duration interval, NodeName self, Listener listener) {
         super(vertx, interval, listener);
         this.settings = settings;
         this.self = self;

@@ -35,7 +35,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 public record HealthCheckAssignment(
         NodeName self, Map<BackendId, List<NodeName>> observers, Map<BackendId, Duration> seldom) {
     /** The assignment in which every node checks every backend. */
-    public static final HealthCheckAssignment ALL = new HealthCheckAssignment(new NodeName("everybody"), Map.of(), Map.of());
+    public static final HealthCheckAssignment ALL =
+            new HealthCheckAssignment(new NodeName("everybody"), Map.of(), Map.of());
 
     static final Duration SELDOM_AT_MOST = Duration.ofMinutes(5);
     static final int SELDOM_AT_LEAST = 5;
@@ -49,7 +50,8 @@ public record HealthCheckAssignment(
      * @param others the other nodes that are alive
      * @param count how many nodes observe each backend, 1 or more; if there are no more nodes than that, all do
      */
-    public static HealthCheckAssignment of(NodeName self, Set<NodeName> others, Collection<Backend> backends, int count) {
+    public static HealthCheckAssignment of(
+            NodeName self, Set<NodeName> others, Collection<Backend> backends, int count) {
         Set<NodeName> all = new TreeSet<>(others);
         all.add(self);
         List<NodeName> nodes = List.copyOf(all);

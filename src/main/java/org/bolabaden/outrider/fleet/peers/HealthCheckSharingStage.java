@@ -14,8 +14,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.health.verdicts.RelaxedIntervalPolicy;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.health.verdicts.RelaxedIntervalPolicy;
 
 /**
  * Makes this node check a backend seldom if other nodes observe it, as long as the peers' store works. It checks at
@@ -41,7 +41,8 @@ public final class HealthCheckSharingStage implements RelaxedIntervalPolicy {
      * Creates the stage that shares out health checks among the nodes. Until it first does so, this node checks every
      * backend.
      */
-    public HealthCheckSharingStage(Vertx vertx, HealthTracker health, ProbeEngine engine, Supplier<Configuration> running) {
+    public HealthCheckSharingStage(
+            Vertx vertx, HealthTracker health, ProbeEngine engine, Supplier<Configuration> running) {
         this.vertx = vertx;
         this.health = health;
         this.engine = engine;

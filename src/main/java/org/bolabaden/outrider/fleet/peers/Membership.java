@@ -18,8 +18,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.ObservedNodeAddresses;
 import org.bolabaden.outrider.config.registry.Node;
+import org.bolabaden.outrider.config.registry.ObservedNodeAddresses;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -107,7 +107,8 @@ public final class Membership {
         settings.peers().list().stream()
                 .filter(peer -> !peer.node().couldBe(self))
                 .forEach(peer -> listed.putIfAbsent(
-                        peer.node(), ObservedNodeAddresses.plain(Endpoint.of(peer.url()).host())));
+                        peer.node(),
+                        ObservedNodeAddresses.plain(Endpoint.of(peer.url()).host())));
         if (!listed.equals(before.listed()) || !own.equals(before.ownEntry())) {
             readAddresses();
         }

@@ -20,8 +20,8 @@ import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
-import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendStatusSummary;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
 /**
@@ -140,7 +140,8 @@ public record NodeReport(
     }
 
     /** Returns a copy with these offers, published services and dead proxies. */
-    public NodeReport offering(Optional<NodeRouteAdvertisement> now, List<PublishedPortService> published, Map<String, String> dead) {
+    public NodeReport offering(
+            Optional<NodeRouteAdvertisement> now, List<PublishedPortService> published, Map<String, String> dead) {
         return NodeReportBuilder.of(this, copy -> {
             copy.offers = now;
             copy.containers = published;

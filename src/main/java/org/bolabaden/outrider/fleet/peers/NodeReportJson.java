@@ -41,9 +41,9 @@ import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.JsonRecords;
 import org.bolabaden.outrider.support.json.JsonTrees;
@@ -202,7 +202,9 @@ public record NodeReportJson(
                 view.faults().stream().limit(MAX_FAULTS).map(FaultJson::of).toList(),
                 view.edition().map(RegistryVersion::toString),
                 view.certificates().map(held -> tree(held, NodeCertificateInventoryJson::write)),
-                view.gone().equals(GoneServicesReport.NONE) ? Optional.empty() : Optional.of(GoneServicesReportJson.of(view.gone())),
+                view.gone().equals(GoneServicesReport.NONE)
+                        ? Optional.empty()
+                        : Optional.of(GoneServicesReportJson.of(view.gone())),
                 view.addresses().stream().limit(MAX_ADDRESSES).toList(),
                 view.interfaces().stream().sorted().toList(),
                 view.holders().map(HolderReportJson::of),

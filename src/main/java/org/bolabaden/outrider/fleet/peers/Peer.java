@@ -169,8 +169,10 @@ public record Peer(
 
     /** Returns this peer after its key was found missing from the store. */
     Peer absent(Instant now) {
-        return failed("it has no report in the store (Redis or etcd), so it is stopped or cannot reach the"
-                + " store", now, FALL_OF_KEYS);
+        return failed(
+                "it has no report in the store (Redis or etcd), so it is stopped or cannot reach the" + " store",
+                now,
+                FALL_OF_KEYS);
     }
 
     /** Returns this peer with unknown contact, for the time in which the store is out of reach. */

@@ -26,8 +26,8 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.peers.auth.PeerToken;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
-import org.bolabaden.outrider.health.drain.PeerDrainSupplier;
 import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.drain.PeerDrainSupplier;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.FaultCauseProvider;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
@@ -35,13 +35,13 @@ import org.bolabaden.outrider.support.files.MonitoredStateWriter;
 import org.bolabaden.outrider.support.files.WriteRetryable;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
+import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.ObservableValue;
-import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
-import org.bolabaden.outrider.support.tls.TlsFileReloadEvents;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.bolabaden.outrider.support.tls.ReloadingTlsFiles;
+import org.bolabaden.outrider.support.tls.TlsFileReloadEvents;
 
 /**
  * Keeps the reports of the other sidecars. When their drains change, it saves the reports to disk and asks for a new

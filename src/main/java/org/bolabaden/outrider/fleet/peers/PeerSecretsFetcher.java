@@ -118,7 +118,8 @@ public final class PeerSecretsFetcher implements PeerCertificateSource, Replicat
         NodeSettings.Peers how = now.peers().showing(now.clientCredentials());
         try (PeerClient client = new PeerClient(vertx, names, how, DEADLINE, look -> {})) {
             PeerClient.Answer first = ask(client, url, Map.of());
-            String nonce = PeerRequestNonces.nonceIn(String.join(", ", first.headers().getAll("WWW-Authenticate")))
+            String nonce = PeerRequestNonces.nonceIn(
+                            String.join(", ", first.headers().getAll("WWW-Authenticate")))
                     .orElseThrow(() -> refusal(first));
             PeerRequestNonces question =
                     new PeerRequestNonces(peer.value(), nonce, peers.token().random());

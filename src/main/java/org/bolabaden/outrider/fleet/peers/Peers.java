@@ -16,14 +16,14 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.gone.GoneServicesReport;
-import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
 import org.bolabaden.outrider.fleet.holder.PeerElectionReports;
+import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainId;
-import org.bolabaden.outrider.health.drain.PeerDrainSupplier;
 import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.drain.PeerDrainSupplier;
 
 /**
  * The other sidecars, as this node sees them. Immutable and pure.

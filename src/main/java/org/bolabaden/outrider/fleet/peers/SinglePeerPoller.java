@@ -235,9 +235,8 @@ final class SinglePeerPoller implements AutoCloseable {
         try {
             NodeReport view = NodeReportJson.read(answer.body().getBytes());
             if (!view.node().couldBe(line.about())) {
-                return fail(
-                        "it is the sidecar of " + view.node() + ", expected that of " + peer
-                                + "; check that node's address in services.yaml or peers.list");
+                return fail("it is the sidecar of " + view.node() + ", expected that of " + peer
+                        + "; check that node's address in services.yaml or peers.list");
             }
             tag = answer.tag();
             // Unchanged offers keep their object, so that later comparisons succeed by identity.

@@ -10,17 +10,18 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelayStatus;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
-import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
-import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouters;
-import org.bolabaden.outrider.fleet.traefik.PlannedAuxiliaryFiles;
 import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouterFile;
+import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouters;
+import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
+import org.bolabaden.outrider.fleet.traefik.PlannedAuxiliaryFiles;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Chooses the small files that Outrider keeps beside the rendered ones. Pure. */
 final class AuxiliaryFilePlanner {
 
     private final NodeSettings settings;
-    private final Map<AuxiliaryRouterFile, Optional<AuxiliaryRouters>> routers = new EnumMap<>(AuxiliaryRouterFile.class);
+    private final Map<AuxiliaryRouterFile, Optional<AuxiliaryRouters>> routers =
+            new EnumMap<>(AuxiliaryRouterFile.class);
 
     AuxiliaryFilePlanner(NodeSettings settings) {
         this.settings = settings;
@@ -41,7 +42,8 @@ final class AuxiliaryFilePlanner {
         } else if (!choices.ownEntryPoints().isEmpty()) {
             Optional<Endpoint> listener =
                     choices.carries() ? settings.discovery().map(DiscoverySettings::hopBind) : Optional.empty();
-            keep(new NodeConnectivityTestRouters(choices.ownEntryPoints(), choices.nodes().ofAll(), listener));
+            keep(new NodeConnectivityTestRouters(
+                    choices.ownEntryPoints(), choices.nodes().ofAll(), listener));
         }
         return this;
     }

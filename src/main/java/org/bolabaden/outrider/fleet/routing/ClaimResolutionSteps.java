@@ -11,15 +11,15 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.LocalAdvertisedRoutes;
 import org.bolabaden.outrider.fleet.discovery.PassthroughInputAdapter;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAddressTransitions;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
-import org.bolabaden.outrider.fleet.discovery.services.SharedRoutes;
+import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
+import org.bolabaden.outrider.fleet.discovery.services.SharedRoutes;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
@@ -30,9 +30,9 @@ import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.services.ActiveCopyAssignment;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
-import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.routing.services.RouteClaimOutcomes;
+import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 
@@ -56,10 +56,12 @@ record ClaimResolutionSteps(
         return steps.of(
                 HostNameOwners.class,
                 List.of(files, choices.offers(), claims, nodes, forgotten, ledger.missing(), holdings),
-                () -> HostNameOwners.of(files.registry(), choices.offers(), claims, nodes, ledger, holdings, facts.now()));
+                () -> HostNameOwners.of(
+                        files.registry(), choices.offers(), claims, nodes, ledger, holdings, facts.now()));
     }
 
-    ServicesFromOutriderLabels labelled(FleetAdvertisedRoutes offers, HostNameOwners owners, ElectionOutcome holdings, GoneServiceLedger ledger) {
+    ServicesFromOutriderLabels labelled(
+            FleetAdvertisedRoutes offers, HostNameOwners owners, ElectionOutcome holdings, GoneServiceLedger ledger) {
         SavedContainersFile known = SavedContainersFile.binding(
                 offers.containers(), memory.ports, facts.own().freePorts());
         return steps.of(
@@ -82,7 +84,8 @@ record ClaimResolutionSteps(
             Registry registry = labelled.files().registry();
             SharedRoutes routes = SharedRoutes.of(owners.routes(), owners.ownership(), registry);
             DiscoveredServicesMergeResult shared = turns.addTo(
-                    DiscoveredServicesMergeResult.of(files.settings(), registry, known, choices, routes), labelled.names());
+                    DiscoveredServicesMergeResult.of(files.settings(), registry, known, choices, routes),
+                    labelled.names());
             return DiscoveredState.of(labelled.files(), known, choices, shared, memory.state, facts.now());
         });
     }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.gone.GoneService;
@@ -52,8 +52,10 @@ public final class DesiredServicesView {
 
     private static ServicePlan withoutBackends(ServiceName name, StoredRouteClaimKey gone) {
         Service service = gone.port() == 0
-                ? Service.ofContainers(name, ServicesYamlSection.HTTP, OptionalInt.empty(), List.of(), ReplicaMode.UNSAID)
-                : Service.ofContainers(name, ServicesYamlSection.TCP, OptionalInt.of(gone.port()), List.of(), ReplicaMode.UNSAID);
+                ? Service.ofContainers(
+                        name, ServicesYamlSection.HTTP, OptionalInt.empty(), List.of(), ReplicaMode.UNSAID)
+                : Service.ofContainers(
+                        name, ServicesYamlSection.TCP, OptionalInt.of(gone.port()), List.of(), ReplicaMode.UNSAID);
         return new ServicePlan(service, List.of(), Optional.empty(), Map.of(), false);
     }
 }

@@ -19,11 +19,11 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
+import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
 import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelay;
 import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelayStatus;
-import org.bolabaden.outrider.fleet.discovery.hops.PeerConnectivityMonitor;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
-import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
+import org.bolabaden.outrider.fleet.discovery.hops.PeerConnectivityMonitor;
 import org.bolabaden.outrider.fleet.discovery.localroutes.ContainerDrainVerifier;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStateCollector;
 import org.bolabaden.outrider.fleet.docker.DockerWatchStage;
@@ -81,8 +81,9 @@ final class FleetRoutingInputSources implements AutoCloseable {
         this.clock = clock;
         this.relay = new AcmeChallengeRelay(inputs.visitors());
         NodeSettings settings = inputs.files().get().settings();
-        this.rendered =
-                settings.discovery().isPresent() ? RecoveredHaproxySettings.read(settings) : RecoveredHaproxySettings.NONE;
+        this.rendered = settings.discovery().isPresent()
+                ? RecoveredHaproxySettings.read(settings)
+                : RecoveredHaproxySettings.NONE;
         this.ports = new BindablePorts(saved.containers());
         this.recovery = new StateLossRecovery(settings, saved);
         this.links = new PeerConnectivityMonitor(
@@ -186,7 +187,10 @@ final class FleetRoutingInputSources implements AutoCloseable {
     }
 
     private Set<Integer> freePorts(
-            PreviousRoutingState memory, LatestPeerReports peers, Optional<LocalPublishedServices> own, NodeSettings settings) {
+            PreviousRoutingState memory,
+            LatestPeerReports peers,
+            Optional<LocalPublishedServices> own,
+            NodeSettings settings) {
         Set<Integer> wanted = Stream.of(
                         memory.offers.containers().values(),
                         peers.containers().values(),

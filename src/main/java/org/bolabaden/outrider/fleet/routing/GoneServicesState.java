@@ -42,7 +42,8 @@ record GoneServicesState(GoneServiceLedger ledger, Optional<GoneServices> names,
                 node -> node.equals(members.self()) || members.peers().contains(node);
         // What had ended before this process began is no news.
         GoneServiceEvents last = names.isPresent() ? events : GoneServiceEvents.knowing(decision.names());
-        return new GoneServicesState(decision.ledger(), Optional.of(decision.names()), last.after(decision, inFleet, now));
+        return new GoneServicesState(
+                decision.ledger(), Optional.of(decision.names()), last.after(decision, inFleet, now));
     }
 
     GoneServicesState forgetting(List<GoneService> gone, Instant now) {
@@ -94,7 +95,8 @@ record GoneServicesState(GoneServiceLedger ledger, Optional<GoneServices> names,
     long expired(Instant now) {
         long missing = names.stream()
                 .flatMap(known -> known.all().stream())
-                .filter(gone -> StoppedContainerClaimRetention.isOver(gone.missing().since(), now))
+                .filter(gone ->
+                        StoppedContainerClaimRetention.isOver(gone.missing().since(), now))
                 .count();
         return missing
                 + (ledger.forgotten().isEmpty()

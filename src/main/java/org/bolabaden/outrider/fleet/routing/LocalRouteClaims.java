@@ -32,8 +32,10 @@ record LocalRouteClaims(
         Optional<Instant> begun) {
 
     static LocalRouteClaims restored(FleetAdvertisedRoutes saved, NodeName self, HopSecret mark, Instant now) {
-        Optional<NodeRouteAdvertisement> own = Optional.ofNullable(saved.routes().get(self));
-        PassthroughAdvertisement passed = own.map(NodeRouteAdvertisement::passed).orElse(PassthroughAdvertisement.NONE);
+        Optional<NodeRouteAdvertisement> own =
+                Optional.ofNullable(saved.routes().get(self));
+        PassthroughAdvertisement passed =
+                own.map(NodeRouteAdvertisement::passed).orElse(PassthroughAdvertisement.NONE);
         return new LocalRouteClaims(
                 LocalAdvertisedRoutes.restored(own, mark),
                 PassthroughAdvertisement.NONE.with(passed.claims(), passed.stopped()),
@@ -57,7 +59,9 @@ record LocalRouteClaims(
 
     /** Returns the running containers, each with the time at which it was first seen, and then the stopped ones. */
     static List<PublishedPortService> containersAfter(
-            List<PublishedPortService> last, List<PublishedPortService> running, StoppedContainerClaimRetention stopped) {
+            List<PublishedPortService> last,
+            List<PublishedPortService> running,
+            StoppedContainerClaimRetention stopped) {
         Function<PublishedPortService, Stream<PublishedPortService>> earlier = sameAmong(last);
         Function<PublishedPortService, Stream<PublishedPortService>> present = sameAmong(running);
         Instant now = stopped.now();
@@ -77,7 +81,8 @@ record LocalRouteClaims(
                 .toList();
     }
 
-    private static Function<PublishedPortService, Stream<PublishedPortService>> sameAmong(List<PublishedPortService> all) {
+    private static Function<PublishedPortService, Stream<PublishedPortService>> sameAmong(
+            List<PublishedPortService> all) {
         Map<PortOrHostName, List<PublishedPortService>> byPlace =
                 all.stream().collect(Collectors.groupingBy(PublishedPortService::place));
         return one -> byPlace.getOrDefault(one.place(), List.of()).stream().filter(one::isSameAs);

@@ -42,7 +42,13 @@ public record PlannedRouting(
 
     /** The routing of a plan that is made without a routing decision. */
     public static final PlannedRouting NONE = new PlannedRouting(
-            RequestedHostPortTable.EMPTY, List.of(), List.of(), PlannedAuxiliaryFiles.NONE, false, false, GoneServices.NONE);
+            RequestedHostPortTable.EMPTY,
+            List.of(),
+            List.of(),
+            PlannedAuxiliaryFiles.NONE,
+            false,
+            false,
+            GoneServices.NONE);
 
     /** Returns the routing that travels in the plan. */
     public static PlannedRouting of(Plan plan) {

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.passthrough.RecentlyStoppedSni;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
@@ -34,7 +34,8 @@ record RankedAdvertisedRoutes(FleetAdvertisedRoutes all, List<HostClaimPrecedenc
                                     .toList());
                 });
         return new RankedAdvertisedRoutes(
-                new FleetAdvertisedRoutes(routes, containers, told.nodes(), told.withoutOffers(), told.longDead()), ranks);
+                new FleetAdvertisedRoutes(routes, containers, told.nodes(), told.withoutOffers(), told.longDead()),
+                ranks);
     }
 
     private static NodeRouteAdvertisement ranked(NodeRouteAdvertisement offers, Map<String, Instant> since) {
@@ -55,7 +56,8 @@ record RankedAdvertisedRoutes(FleetAdvertisedRoutes all, List<HostClaimPrecedenc
                         since.getOrDefault(one.name().toString(), one.since()),
                         one.gone()))
                 .toList();
-        NodeRouteAdvertisement next = offers.withRoutes(routes).with(offers.passed().with(names, stopped));
+        NodeRouteAdvertisement next =
+                offers.withRoutes(routes).with(offers.passed().with(names, stopped));
         // Unchanged offers keep their object, so that later comparisons succeed by identity.
         return next.equals(offers) ? offers : next;
     }

@@ -20,9 +20,9 @@ import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
 import org.bolabaden.outrider.fleet.gone.MissingServiceNotice;
 import org.bolabaden.outrider.fleet.gone.StoredRouteClaimKey;
+import org.bolabaden.outrider.fleet.holder.ElectionFleetView;
 import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
 import org.bolabaden.outrider.fleet.holder.HostClaimPrecedenceMerger;
-import org.bolabaden.outrider.fleet.holder.ElectionFleetView;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
@@ -72,7 +72,8 @@ record RouteCollectionSteps(
         return files.registry()
                 .discovery()
                 .belowPatterns(facts.own().docker().flatMap(LocalPublishedServices::states).stream()
-                        .flatMap(states -> new LabelledHostsAndPorts(states.byRequest().keySet()).hosts()));
+                        .flatMap(states ->
+                                new LabelledHostsAndPorts(states.byRequest().keySet()).hosts()));
     }
 
     Optional<LocalSniClaims> ownNames() {
@@ -107,8 +108,8 @@ record RouteCollectionSteps(
                     ? Stream.empty()
                     : fleet.ofEarlierRelease().stream()
                             .flatMap(peer -> agesBy(peer).ranksOf(self));
-            HostClaimPrecedenceMerger decision =
-                    new HostClaimPrecedenceMerger(fleet, unranked.claims().all(), before.all(), stopped, complete, longDead);
+            HostClaimPrecedenceMerger decision = new HostClaimPrecedenceMerger(
+                    fleet, unranked.claims().all(), before.all(), stopped, complete, longDead);
             return RankedAdvertisedRoutes.of(told, decision.after(stored, recalled, memory.offers.longDead()));
         });
     }
@@ -153,7 +154,8 @@ record RouteCollectionSteps(
         List<Object> known = List.of(last.ledger(), last.names(), last.expired(facts.now()));
         List<Object> inputs = List.of(members, facts.peers().gone(), before, claims, routes, docker, asksDocker, known);
         return steps.of(GoneServiceLedger.class, inputs, () -> {
-            List<MissingServiceNotice> missing = last.own(self, before, claims, own.traefik(), docker, asksDocker, facts.now())
+            List<MissingServiceNotice> missing = last.own(
+                            self, before, claims, own.traefik(), docker, asksDocker, facts.now())
                     .after(last.ledger().of(self), facts.now());
             return last.ledger()
                     .after(self, missing, members.peers(), facts.peers().gone());

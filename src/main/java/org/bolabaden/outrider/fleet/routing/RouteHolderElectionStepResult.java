@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
 import org.bolabaden.outrider.fleet.holder.ElectionCandidates;
-import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.holder.ElectionFleetView;
+import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
+import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
 import org.bolabaden.outrider.fleet.holder.RouteHolderElection;
+import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
 import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReporter;
 import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
-import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
@@ -47,7 +47,8 @@ record RouteHolderElectionStepResult(
     }
 
     private static RouteHolderElectionStepResult of(RouteHolderLedger ledger) {
-        return new RouteHolderElectionStepResult(ledger, Optional.empty(), ElectionOutcome.NONE, RouteHolderElectionReport.EMPTY, Set.of());
+        return new RouteHolderElectionStepResult(
+                ledger, Optional.empty(), ElectionOutcome.NONE, RouteHolderElectionReport.EMPTY, Set.of());
     }
 
     /**

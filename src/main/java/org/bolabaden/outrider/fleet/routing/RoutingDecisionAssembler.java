@@ -15,12 +15,12 @@ import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.HostNameOwnersFile;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.advertised.PeerTraefikUrlValidator;
 import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelayStatus;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAddressTransitions;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.PeerTraefikUrlValidator;
 import org.bolabaden.outrider.fleet.discovery.localroutes.TraefikRouterErrorAdvisor;
 import org.bolabaden.outrider.fleet.discovery.localroutes.UnloadedTraefikFileDetector;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
@@ -30,8 +30,8 @@ import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.faults.DroppedRouters;
 import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
-import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
 import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
+import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
 import org.bolabaden.outrider.fleet.routing.names.ContainerRequestedHosts;
 import org.bolabaden.outrider.fleet.routing.names.GoneServiceRetention;
 import org.bolabaden.outrider.fleet.routing.names.RequestedHostPortTable;
@@ -60,7 +60,11 @@ record RoutingDecisionAssembler(
 
     private record LabelFaults(List<SiteRequestPathFault> all) {}
 
-    LocalRoutingReport report(LocalRouteClaims own, PassthroughRouting passed, GoneServiceLedger gone, RouteHolderElectionReport holders) {
+    LocalRoutingReport report(
+            LocalRouteClaims own,
+            PassthroughRouting passed,
+            GoneServiceLedger gone,
+            RouteHolderElectionReport holders) {
 
         // The peers keep this node's last offers meanwhile. New ones would lack the leases that it has granted.
         Optional<NodeRouteAdvertisement> routes =
@@ -83,8 +87,8 @@ record RoutingDecisionAssembler(
             ServicesFromOutriderLabels labelled,
             UnrequestedLoadBalancingNotices pools,
             GoneServiceLedger gone) {
-        HostNameOwnersFile owners =
-                new HostNameOwnersFile(Optional.of(members.self()), facts.links().dead(), pools.told());
+        HostNameOwnersFile owners = new HostNameOwnersFile(
+                Optional.of(members.self()), facts.links().dead(), pools.told());
         Map<NodeName, NodeRouteAdvertisement> routes = new TreeMap<>(offers.routes());
         report.offers().ifPresent(own -> routes.put(members.self(), own));
         return new SavedRouting(
@@ -117,7 +121,8 @@ record RoutingDecisionAssembler(
     /** Returns why names that this node's labels and files ask for have no working router in its Traefik. */
     List<SiteRequestPathFault> labelFaults(ForwardingMethodSelector choices) {
         Optional<TraefikConfig> traefik = facts.own().traefik().map(TraefikPollResult::config);
-        EntryPoints visitors = choices.own().map(NodeRouteAdvertisement::entryPoints).orElse(EntryPoints.UNKNOWN);
+        EntryPoints visitors =
+                choices.own().map(NodeRouteAdvertisement::entryPoints).orElse(EntryPoints.UNKNOWN);
         List<Container> running =
                 facts.own().docker().map(LocalPublishedServices::running).orElse(List.of());
         List<UserDynamicFile> provided =
@@ -161,7 +166,8 @@ record RoutingDecisionAssembler(
         return steps.of(Awaited.class, List.of(files, moves, facts.peers().offers()), () -> {
                     Set<NodeName> answered = new HashSet<>(moves.offers().keySet());
                     answered.addAll(facts.peers().offers().keySet());
-                    Set<String> names = PeerTraefikUrlValidator.names(files.settings(), files.registry(), moves.offers());
+                    Set<String> names =
+                            PeerTraefikUrlValidator.names(files.settings(), files.registry(), moves.offers());
                     return new Awaited(!answered.containsAll(members.peers())
                             || !moves.hops().resolved().keySet().containsAll(names));
                 })

@@ -20,10 +20,10 @@ import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.HealthyRoutes;
-import org.bolabaden.outrider.fleet.discovery.hops.PeerConnectivityMonitor;
-import org.bolabaden.outrider.fleet.discovery.hops.NodeLivenessProbeTarget;
-import org.bolabaden.outrider.fleet.discovery.hops.PeerReachability;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeLivenessProbeTarget;
+import org.bolabaden.outrider.fleet.discovery.hops.PeerConnectivityMonitor;
+import org.bolabaden.outrider.fleet.discovery.hops.PeerReachability;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
@@ -41,9 +41,9 @@ import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 
 /**
  * Keeps the running configuration. Its one thread collects the {@link FleetRoutingInput}, has {@link FleetRouting} decide, and hands the
@@ -216,7 +216,8 @@ public final class RoutingStage implements Stage, FaultCauseProvider {
     private RoutingDecision decide(PreviousRoutingState memory) {
         synchronized (deciding) {
             RoutingDecision before = routing.get();
-            Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked = inputs.checked().apply(before);
+            Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked =
+                    inputs.checked().apply(before);
             RoutingDecision next = FleetRouting.decide(sources.facts(memory, checked), memory);
             next.discovered().stream().flatMap(DiscoveredRouting::goneEvents).forEach(events::emit);
             if (next.discovered().map(sources::prepare).orElse(false)) {

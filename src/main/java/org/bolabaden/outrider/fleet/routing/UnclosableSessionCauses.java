@@ -44,11 +44,9 @@ record UnclosableSessionCauses(Configuration running, PassthroughRouting passed,
                         .filter(service -> !service.route().orElseThrow().variants().stream()
                                 .allMatch(variant -> canEnd(service, variant)))
                         .findFirst()
-                        .map(
-                                _ ->
-                                        "Outrider can close them only if HAProxy forwards them with the"
-                                                + " PROXY protocol, which needs builtin:haproxy-tcp,"
-                                                + " haproxy.socket and all nodes in proxyProtocol.trustedIPs");
+                        .map(_ -> "Outrider can close them only if HAProxy forwards them with the"
+                                + " PROXY protocol, which needs builtin:haproxy-tcp,"
+                                + " haproxy.socket and all nodes in proxyProtocol.trustedIPs");
         };
     }
 

@@ -24,7 +24,11 @@ import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
  * @param unlogged true to keep the router out of the access log; Traefik before 3.3 drops all files if it meets that key
  */
 record ApiRouterFile(
-        ApiRouterCredentials key, List<InetAddress> sources, List<String> entryPoints, boolean atDefaults, boolean unlogged)
+        ApiRouterCredentials key,
+        List<InetAddress> sources,
+        List<String> entryPoints,
+        boolean atDefaults,
+        boolean unlogged)
         implements AuxiliaryRouters {
     static final String NAME = AuxiliaryRouterFile.API.fileName();
 
@@ -84,7 +88,8 @@ record ApiRouterFile(
                 .toList();
     }
 
-    private static Stream<AuxiliaryRouter> routers(String name, ApiRouterCredentials key, Function<AuxiliaryRouter.Route, AuxiliaryRouter> listening) {
+    private static Stream<AuxiliaryRouter> routers(
+            String name, ApiRouterCredentials key, Function<AuxiliaryRouter.Route, AuxiliaryRouter> listening) {
         String rule = "Host(`" + key.host() + "`)";
         return Stream.of(
                         listening

@@ -77,7 +77,8 @@ public record NodeConnectivityTestRouters(List<String> entryPoints, List<String>
         return "(HostSNI(`" + name + "`) && ClientIP(`" + address + "`))";
     }
 
-    private static void add(RouterYamlBuilder file, String name, String rule, List<String> entryPoints, List<?> servers) {
+    private static void add(
+            RouterYamlBuilder file, String name, String rule, List<String> entryPoints, List<?> servers) {
         file.add(AuxiliaryRouter.tcp(name, rule, PRIORITY, name).at(entryPoints).passingTlsThrough())
                 .define(ConfigElementKind.TCP_SERVICE, name, Map.of("loadBalancer", Map.of("servers", servers)));
     }

@@ -182,6 +182,10 @@ public record PassthroughRouters(
                         MISDIRECTED,
                         Map.of(
                                 "ipAllowList",
-                                Map.of("sourceRange", List.of(NodeConnectivityTestRouters.MADE_UP), "rejectStatusCode", 421)));
+                                Map.of(
+                                        "sourceRange",
+                                        List.of(NodeConnectivityTestRouters.MADE_UP),
+                                        "rejectStatusCode",
+                                        421)));
     }
 }

@@ -31,7 +31,9 @@ public record PlannedAuxiliaryFiles(
 
     /** Creates the files of a routing decision, which knows no drains. */
     public PlannedAuxiliaryFiles(
-            List<Path> rendered, Map<AuxiliaryRouterFile, Optional<AuxiliaryRouters>> routers, Optional<Authorities> authorities) {
+            List<Path> rendered,
+            Map<AuxiliaryRouterFile, Optional<AuxiliaryRouters>> routers,
+            Optional<Authorities> authorities) {
         this(rendered, routers, authorities, Optional.empty());
     }
 

@@ -67,7 +67,8 @@ final class RoutedApiClient {
         if (ApiRouterInstaller.exists(rendered)) {
             router.keep(rendered, settings, candidates.addresses());
         }
-        Duration pause = isPending() ? Collections.min(List.of(afterRefusal, ApiRouterInstaller.PATIENCE)) : afterRefusal;
+        Duration pause =
+                isPending() ? Collections.min(List.of(afterRefusal, ApiRouterInstaller.PATIENCE)) : afterRefusal;
         Optional<Refusal> recent = refusal.filter(last ->
                 last.candidates().equals(candidates) && !last.at().plus(pause).hasPassed());
         if (recent.isPresent()) {

@@ -188,7 +188,8 @@ public final class TraefikApiListReader {
 
     private boolean hasEditedFiles(List<NodeSettings.Template> templates) {
         Map<Path, FileChangeStamp> before = files;
-        files = DynamicConfigFileReader.ofOthers(templates).stream().collect(Collectors.toMap(file -> file, FileChangeStamp::of));
+        files = DynamicConfigFileReader.ofOthers(templates).stream()
+                .collect(Collectors.toMap(file -> file, FileChangeStamp::of));
         if (!files.equals(before)) {
             filesLoaded = Deadline.after(TAKES_A_FILE);
         }

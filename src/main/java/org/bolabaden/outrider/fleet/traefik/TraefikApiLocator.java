@@ -133,8 +133,9 @@ final class TraefikApiLocator {
 
     /** Keeps Outrider's own router, if it has written one, to the entry points at which it does no harm. */
     void confine(NodeSettings settings, TraefikConfig running) throws IOException {
-        for (Path rendered :
-                DynamicConfigFileReader.rendered(settings.templates()).stream().limit(1).toList()) {
+        for (Path rendered : DynamicConfigFileReader.rendered(settings.templates()).stream()
+                .limit(1)
+                .toList()) {
             own.confine(rendered, settings.traefik(), running);
         }
     }

@@ -318,7 +318,8 @@ public final class TraefikPoller implements Stage {
         return settings.discovery()
                 .filter(wanted -> wanted.docker().isEmpty()
                         || TraefikApiLocator.configured(settings).isPresent()
-                        || !DynamicConfigFileReader.rendered(settings.templates()).isEmpty())
+                        || !DynamicConfigFileReader.rendered(settings.templates())
+                                .isEmpty())
                 .isPresent();
     }
 

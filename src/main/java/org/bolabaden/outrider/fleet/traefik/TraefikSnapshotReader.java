@@ -112,12 +112,11 @@ final class TraefikSnapshotReader {
             health.answered();
         }
         if (required && !isPending()) {
-            health.failed(
-                    "Traefik's API cannot be read, so Outrider keeps the last known routers and does not"
-                            + " see new ones. Tried "
-                            + why + ". To use a different address, set "
-                            + (discovery ? "discovery.traefik" : "traefik.api")
-                            + " in watcher.yaml to a URL where the API answers without authentication");
+            health.failed("Traefik's API cannot be read, so Outrider keeps the last known routers and does not"
+                    + " see new ones. Tried "
+                    + why + ". To use a different address, set "
+                    + (discovery ? "discovery.traefik" : "traefik.api")
+                    + " in watcher.yaml to a URL where the API answers without authentication");
         }
     }
 

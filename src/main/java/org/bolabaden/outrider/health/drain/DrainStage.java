@@ -180,8 +180,9 @@ public final class DrainStage implements WriteRetryable {
     }
 
     private Drain start(Drain drain, String remark) {
-        String replaced =
-                ownOf(drain.target()).map(before -> "; this replaces the earlier drain: " + before).orElse("");
+        String replaced = ownOf(drain.target())
+                .map(before -> "; this replaces the earlier drain: " + before)
+                .orElse("");
         keep(own().with(own().drains().with(drain)));
         tell("drain_started", drain.target(), drain.target() + " " + drain + replaced + remark);
         return drain;

@@ -68,7 +68,9 @@ public final class FollowedServerCheckFilter implements ProbeListener, Stage {
     }
 
     private static FollowedHaproxyServer.Checking checking(Backend backend) {
-        return backend.followed().map(FollowedHaproxyServer::checking).orElse(FollowedHaproxyServer.Checking.AS_WRITTEN);
+        return backend.followed()
+                .map(FollowedHaproxyServer::checking)
+                .orElse(FollowedHaproxyServer.Checking.AS_WRITTEN);
     }
 
     /** Takes what HAProxy says of its servers now, and returns those whose news is worth a check. */

@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
+import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -66,7 +66,8 @@ record FrontPageProbeResults(Instant asked, Map<BackendId, String> failing, Set<
     }
 
     /** Requests the front page from all twins at once. */
-    static CompletableFuture<FrontPageProbeResults> ask(EligibleBackends twins, OutlierStage.Prober prober, Instant now) {
+    static CompletableFuture<FrontPageProbeResults> ask(
+            EligibleBackends twins, OutlierStage.Prober prober, Instant now) {
         Map<BackendId, List<CompletableFuture<ProbeResult>>> asked = new HashMap<>();
         for (Backend backend : twins.up()) {
             asked.put(

@@ -22,7 +22,9 @@ import org.bolabaden.outrider.support.observe.FaultTracker.Changes;
 
 /** The findings of outlier detection at one moment, and their form for plans, events and {@code status}. Pure. */
 record OutlierReport(
-        Map<BackendId, OutlierState> suspicions, Map<ServiceName, SiteWideErrorRate> failing, Set<ServiceName> countedApart) {
+        Map<BackendId, OutlierState> suspicions,
+        Map<ServiceName, SiteWideErrorRate> failing,
+        Set<ServiceName> countedApart) {
     static final OutlierReport NOTHING = new OutlierReport(Map.of(), Map.of(), Set.of());
 
     // The status shows a suspected backend's reduced share only after this time. A suspicion that ends sooner was

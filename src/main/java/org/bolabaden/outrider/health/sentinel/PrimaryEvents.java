@@ -42,9 +42,9 @@ public final class PrimaryEvents {
                                 .reason(why)));
         if (step.before().contested().isEmpty()) {
             after.contested()
-                    .ifPresent(why -> events.add(
-                            Event.warn("primary_contested").service(service).reason(why + "; Outrider does"
-                                    + " not switch the primary until only one does")));
+                    .ifPresent(why -> events.add(Event.warn("primary_contested")
+                            .service(service)
+                            .reason(why + "; Outrider does" + " not switch the primary until only one does")));
         }
         return events;
     }

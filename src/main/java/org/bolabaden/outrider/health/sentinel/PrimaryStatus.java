@@ -10,19 +10,19 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.replies.Epoch;
-import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
-import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
-import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.health.sentinel.decision.Failover;
 import org.bolabaden.outrider.health.sentinel.decision.LastRoleReplies;
-import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.RolePrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.Sentinel;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.StaticPrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
+import org.bolabaden.outrider.health.sentinel.replies.Epoch;
+import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
+import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -133,7 +133,8 @@ public record PrimaryStatus(
         List<OfServer> all = new ArrayList<>();
         Optional<LastRoleReplies> roles =
                 switch (detector) {
-                    case SentinelPrimaryDetector tracker -> Optional.of(tracker.reports().roles());
+                    case SentinelPrimaryDetector tracker ->
+                        Optional.of(tracker.reports().roles());
                     case RolePrimaryDetector byRole -> Optional.of(byRole.roles());
                     case StaticPrimaryDetector byHand -> Optional.empty();
                 };

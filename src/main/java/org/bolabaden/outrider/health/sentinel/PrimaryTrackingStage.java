@@ -172,8 +172,9 @@ public final class PrimaryTrackingStage implements Stage, FaultCauseProvider {
         if (!tracker.snapshot().memory().services().containsKey(service)) {
             return false;
         }
-        events.emit(Event.info("primary_forgotten").service(service).reason("an operator told Outrider to"
-                + " forget the saved primary"));
+        events.emit(Event.info("primary_forgotten")
+                .service(service)
+                .reason("an operator told Outrider to" + " forget the saved primary"));
         tracker.forget(service, clock.instant());
         publish();
         return true;
@@ -275,7 +276,8 @@ public final class PrimaryTrackingStage implements Stage, FaultCauseProvider {
             throws InterruptedException {
         synchronized (moving) {
             Optional<SinglePrimaryService> watch = watches.stream()
-                    .filter(one -> one.service().equals(service) && one.source() instanceof PrimaryDetectionMethod.Sentinels)
+                    .filter(one ->
+                            one.service().equals(service) && one.source() instanceof PrimaryDetectionMethod.Sentinels)
                     .findFirst();
             if (watch.isEmpty()) {
                 return Optional.of("SENTINEL FAILOVER of " + service + ": no sentinels are configured for " + service);

@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.replies.Epoch;
-import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
-import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.health.sentinel.decision.FailoverDecision;
-import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.Sentinel;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryDetector;
+import org.bolabaden.outrider.health.sentinel.replies.Epoch;
+import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.FaultTracker;
@@ -82,8 +82,8 @@ public final class PrimaryWarnings {
     private static Event notFollowed(ServiceName service, FailoverDecision.Keep keep) {
         return Event.error("primary_not_followed")
                 .service(service)
-                .reason(keep.reason() + "; to follow the sentinels anyway, run 'outrider forget-primary "
-                        + service + "' on each node");
+                .reason(keep.reason() + "; to follow the sentinels anyway, run 'outrider forget-primary " + service
+                        + "' on each node");
     }
 
     /** Notes a missing majority of the Sentinels, and returns an event when the majority is back. */
@@ -105,7 +105,8 @@ public final class PrimaryWarnings {
     }
 
     /** Notes each counted Sentinel that names another primary, or a later epoch, than the majority does. */
-    private static void disagreements(ServiceName service, SentinelPrimaryDetector tracker, Map<List<Object>, Wrong> problems) {
+    private static void disagreements(
+            ServiceName service, SentinelPrimaryDetector tracker, Map<List<Object>, Wrong> problems) {
         Map<SentinelId, Sentinel> sentinels = new HashMap<>(tracker.heard());
         sentinels.keySet().retainAll(tracker.roster().members());
         Map<Map.Entry<Endpoint, Epoch>, Long> counts = sentinels.values().stream()

@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.health.followed.HaproxyServerReport;
 import org.bolabaden.outrider.health.probe.FailureReason;
@@ -49,7 +49,8 @@ public final class RoleCheckRecognizer {
             case Check.Redis redis -> redis.role().map(_ -> true);
             case Check.Http http
             when namesRole(http.request().path() + " " + http.expect().body().orElse("")) -> Optional.of(true);
-            case Check.Http http when asksPatroni(http) && service.section() == ServicesYamlSection.TCP -> Optional.of(true);
+            case Check.Http http
+            when asksPatroni(http) && service.section() == ServicesYamlSection.TCP -> Optional.of(true);
             default -> Optional.empty();
         });
     }

@@ -145,7 +145,8 @@ public record BackendHealth(
      * @param guarded whether unanswered checks count only when the network is known to work
      * @param credit how much a failure of this check counts
      */
-    record Rules(RiseFallThresholds thresholds, Optional<FlapDamping> flap, boolean guarded, CheckFailurePolicy credit) {}
+    record Rules(
+            RiseFallThresholds thresholds, Optional<FlapDamping> flap, boolean guarded, CheckFailurePolicy credit) {}
 
     /**
      * Counts the changes of a backend's verdict.

@@ -97,8 +97,9 @@ record BackendVerdictRules(
     }
 
     private BackendVerdict confirmed(BackendVerdict was, Instant now) {
-        String served = was.rule() == DecidingRule.NEVER_PASSED ? "it was kept in service despite failing"
-                + " checks" : was.reason();
+        String served = was.rule() == DecidingRule.NEVER_PASSED
+                ? "it was kept in service despite failing" + " checks"
+                : was.reason();
         return verdict(was.status(), now, served + ", and a check has passed since", DecidingRule.FIRST_CHECK, 1);
     }
 

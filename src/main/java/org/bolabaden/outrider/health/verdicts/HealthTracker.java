@@ -74,7 +74,10 @@ public final class HealthTracker implements ProbeListener, Stage {
      * @param guarded whether the isolation guard is on
      */
     public record Judgement(
-            RiseFallThresholds thresholds, CheckInterval cadence, Optional<HealthCheckDampingSettings.FlapDamping> flap, boolean guarded) {
+            RiseFallThresholds thresholds,
+            CheckInterval cadence,
+            Optional<HealthCheckDampingSettings.FlapDamping> flap,
+            boolean guarded) {
         public static Judgement of(NodeSettings.HealthChecks settings) {
             HealthCheckDampingSettings rules = settings.judgement();
             return new Judgement(

@@ -13,7 +13,8 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
  */
 public record PoolWeightAdjustments(
         Map<BackendId, ReducedWeight> lowered, Optional<String> localShares, Optional<String> overloaded) {
-    public static final PoolWeightAdjustments NONE = new PoolWeightAdjustments(Map.of(), Optional.empty(), Optional.empty());
+    public static final PoolWeightAdjustments NONE =
+            new PoolWeightAdjustments(Map.of(), Optional.empty(), Optional.empty());
 
     public PoolWeightAdjustments {
         lowered = Map.copyOf(lowered);

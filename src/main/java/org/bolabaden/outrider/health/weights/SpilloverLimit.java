@@ -65,8 +65,9 @@ final class SpilloverLimit {
                 ? Optional.empty()
                 : Optional.of(new ReducedWeight(
                         new Percent(Math.clamp(Math.round(100 * told), 1, 99)),
-                        failing ? "many of its requests fail" : "it gets less spillover traffic, because it"
-                                + " is busy too"));
+                        failing
+                                ? "many of its requests fail"
+                                : "it gets less spillover traffic, because it" + " is busy too"));
     }
 
     /** Returns true if the server does no better although it gets next to nothing from here. */

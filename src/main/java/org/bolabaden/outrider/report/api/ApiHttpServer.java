@@ -23,13 +23,13 @@ import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
 import org.bolabaden.outrider.report.api.connections.SocketFile;
 import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.support.internals.ConnectionCountingServer;
-import org.bolabaden.outrider.support.internals.VertxHttpInternals;
 import org.bolabaden.outrider.support.internals.UnixSocketServer;
+import org.bolabaden.outrider.support.internals.VertxHttpInternals;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.tls.TlsFileReloadEvents;
 import org.bolabaden.outrider.support.tls.PemFiles;
 import org.bolabaden.outrider.support.tls.ReloadingTlsFiles;
+import org.bolabaden.outrider.support.tls.TlsFileReloadEvents;
 
 /**
  * The listener of the HTTP interface. Quarkus' own is turned off (quarkus.http.virtual), because it can neither limit

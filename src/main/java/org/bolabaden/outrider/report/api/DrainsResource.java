@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.health.drain.DrainRefusedException;
 import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.DrainTarget;
-import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.DrainTargetParser;
+import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
 import org.bolabaden.outrider.report.stages.OperatorActions;
@@ -134,8 +134,8 @@ public class DrainsResource {
     }
 
     private DrainTarget find(String text, @Nullable String kind, Drains drains) {
-        DrainTargetParser lookup =
-                new DrainTargetParser(stages.drainable(), Optional.ofNullable(kind).map(DrainsResource::kind));
+        DrainTargetParser lookup = new DrainTargetParser(
+                stages.drainable(), Optional.ofNullable(kind).map(DrainsResource::kind));
         return switch (lookup.find(text, drains)) {
             case DrainTargetParser.Found found -> found.target();
             case DrainTargetParser.Unknown unknown -> throw new NotFoundException(unknown.message());

@@ -60,7 +60,9 @@ public class PageResource {
                 .collect(Collectors.joining());
         String verdict = "data-is=\"%s\"><h2 id=\"headline\">%s</h2><noscript><ul>%s</ul></noscript>"
                 .formatted(overview.condition().word(), HtmlEscaper.text(overview.headline()), causes);
-        return file(StatusPageAssets.PageFile.of(named("index.html").type(), document.replace(NO_VERDICT, verdict)), request);
+        return file(
+                StatusPageAssets.PageFile.of(named("index.html").type(), document.replace(NO_VERDICT, verdict)),
+                request);
     }
 
     /** Returns a script, style or image of the status page. */

@@ -23,7 +23,8 @@ final class CertificateTrustCache {
      * @return true if the answers were forgotten
      */
     boolean follow(List<Path> authorities) {
-        List<FileChangeStamp> now = authorities.stream().map(FileChangeStamp::of).toList();
+        List<FileChangeStamp> now =
+                authorities.stream().map(FileChangeStamp::of).toList();
         if (!authorities.equals(files) || !now.equals(versions) || outdated.hasPassed()) {
             files = authorities;
             versions = now;

@@ -10,10 +10,10 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
+import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
-import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 
 /** Has the events and the gauge of the sites whose visitors get errors under passing checks. One thread calls {@link #follow}. */
 final class FailingSiteReporter {

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.FollowedHaproxyServer;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
@@ -58,7 +58,9 @@ record HaproxyRouteFinder(NodeSettings settings, HaproxyFrontends.Reading haprox
         boolean told = first.followed()
                 .filter(server -> server.checking() == FollowedHaproxyServer.Checking.AS_WRITTEN)
                 .isPresent();
-        return told && (service.section() == ServicesYamlSection.HTTP || service.primary().isPresent());
+        return told
+                && (service.section() == ServicesYamlSection.HTTP
+                        || service.primary().isPresent());
     }
 
     private boolean isRendered(Service service) {

@@ -25,9 +25,9 @@ import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
 import org.bolabaden.outrider.report.frontdoor.TlsHandshakeProber.Target;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
-import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +63,8 @@ public final class ProxyCertificateInventory {
         this.fleet = fleet;
         this.clock = clock;
         this.faults = new CertificateFaultTracker(events);
-        this.found = new Found(new ServedCertificateComparison(Map.of(), List.of(), List.of(), clock.instant()), Set.of());
+        this.found =
+                new Found(new ServedCertificateComparison(Map.of(), List.of(), List.of(), clock.instant()), Set.of());
     }
 
     /** Follows the configuration in force. The fleet's certificates must have been configured with it already. */
@@ -115,7 +116,8 @@ public final class ProxyCertificateInventory {
         Map<String, TlsHandshakeResult> answers = new HashMap<>();
         targets.forEach(
                 target -> handshakes.of(target).ifPresent(result -> answers.put(target.host(), result.answer())));
-        ServedCertificateComparison view = new ServedCertificateComparison(answers, held, offered(peers), clock.instant());
+        ServedCertificateComparison view =
+                new ServedCertificateComparison(answers, held, offered(peers), clock.instant());
         found = new Found(view, lasting(view.missing()));
         faults.set(ProxyCertificateFaults.of(view, found.missing()));
         doubtful = targets.stream().filter(target -> view.doubts(target.host())).toList();

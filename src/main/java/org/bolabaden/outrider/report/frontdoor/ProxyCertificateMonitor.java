@@ -46,7 +46,8 @@ final class ProxyCertificateMonitor {
         }
     }
 
-    ProxyCertificateMonitor(TlsHandshakeProber handshakes, ProxyCertificateInventory edge, CertificateChangeRecheck backends) {
+    ProxyCertificateMonitor(
+            TlsHandshakeProber handshakes, ProxyCertificateInventory edge, CertificateChangeRecheck backends) {
         this.handshakes = handshakes;
         this.edge = edge;
         this.backends = backends;

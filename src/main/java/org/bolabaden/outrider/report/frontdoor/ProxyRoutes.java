@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.fleet.routing.DesiredServicesView;
@@ -40,7 +40,8 @@ final class ProxyRoutes {
         for (ServicePlan planned : plan.services().values()) {
             Service service = planned.service();
             ProbedService visited = ProbedService.of(planned, byHost);
-            boolean byTraefik = service.route().isPresent() || (forTraefik && service.section() == ServicesYamlSection.HTTP);
+            boolean byTraefik =
+                    service.route().isPresent() || (forTraefik && service.section() == ServicesYamlSection.HTTP);
             List<ProxyRoute> ways = new ArrayList<>();
             if (byTraefik) {
                 traefik.ifPresent(proxy -> proxy.of(visited).forEach(ways::add));

@@ -32,15 +32,15 @@ import org.bolabaden.outrider.report.verdict.RouteEvidence;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.FaultCauseProvider;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
-import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,7 +83,11 @@ public final class ProxyVerificationStage implements Stage, FaultCauseProvider {
 
     /** The host names and CA files derived from one plan, cached by the plan's number. */
     private record Named(
-            long plan, List<ServedHostName> names, List<Path> authorities, Set<String> lookedUp, Set<String> passedOn) {}
+            long plan,
+            List<ServedHostName> names,
+            List<Path> authorities,
+            Set<String> lookedUp,
+            Set<String> passedOn) {}
 
     public ProxyVerificationStage(
             Inputs inputs,
@@ -169,7 +173,8 @@ public final class ProxyVerificationStage implements Stage, FaultCauseProvider {
                     traefik.get(),
                     anyFile(update.running().settings()));
         }
-        inputs.misrouted().accept(found.keySet().stream().map(ServedHostName::shown).collect(Collectors.toSet()));
+        inputs.misrouted()
+                .accept(found.keySet().stream().map(ServedHostName::shown).collect(Collectors.toSet()));
         List<HttpsName> names = rules.certificates() ? httpsNames(now, update.running(), traefik) : List.of();
         certificates.look(names, now.authorities()).forEach(found::putIfAbsent);
         return found;

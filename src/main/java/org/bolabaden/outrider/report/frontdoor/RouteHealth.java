@@ -190,7 +190,8 @@ final class RouteHealth {
     /** The first readings after a change still show the time before it. */
     private boolean haveVisitorsFailed(Instant now) {
         return visitors.failedWithin(
-                Collections.min(List.of(OLDEST_ERRORS, Duration.between(changed.plus(RouteHealthEvaluator.LASTING), now))),
+                Collections.min(
+                        List.of(OLDEST_ERRORS, Duration.between(changed.plus(RouteHealthEvaluator.LASTING), now))),
                 now);
     }
 

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.ServiceTree;
@@ -19,7 +19,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 
 /** What lies behind one router of the user's: its middlewares, its services and their servers. Pure. */
-record RouterMiddlewareChain(Router router, List<Middleware> middlewares, List<TraefikService> services, List<URI> servers) {
+record RouterMiddlewareChain(
+        Router router, List<Middleware> middlewares, List<TraefikService> services, List<URI> servers) {
     static RouterMiddlewareChain of(Router router, TraefikConfig traefik, RequestChainResolver chains) {
         List<RequestChain> passages = chains.passages(
                 router, router.entryPoints().stream().findFirst().orElse(""));

@@ -129,7 +129,8 @@ final class RouterTable {
                 .filter(route -> entry.router.isOwn()
                         ? route.host().isPattern()
                                 && entry.router.service().matches(Pattern.quote(name.service()) + "[:@].*")
-                        : entry.patterns.contains(HostNameOrWildcard.below(route.host().domain()))
+                        : entry.patterns.contains(
+                                        HostNameOrWildcard.below(route.host().domain()))
                                 && HostPatterns.restricted(entry.rule, route.host())
                                         .map(Rule::text)
                                         .equals(Optional.of(route.rule())))

@@ -41,7 +41,8 @@ final class SiteProbeQueue {
         this(budget, answered, drained, HELD_UP_WHILE_BEHIND);
     }
 
-    SiteProbeQueue(TraefikProbeRateLimiter budget, Consumer<Sent> answered, Runnable drained, Duration patienceWhileBehind) {
+    SiteProbeQueue(
+            TraefikProbeRateLimiter budget, Consumer<Sent> answered, Runnable drained, Duration patienceWhileBehind) {
         this.budget = budget;
         this.answered = answered;
         this.drained = drained;

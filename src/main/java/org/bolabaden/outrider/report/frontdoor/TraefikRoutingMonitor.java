@@ -68,7 +68,8 @@ final class TraefikRoutingMonitor {
      */
     @SuppressWarnings("ReferenceEquality")
     Map<ServedHostName, RequestPathStepFault> look(
-            List<ServedHostName> wanted, Set<String> passedOn, TraefikConfig now, Path file) throws InterruptedException {
+            List<ServedHostName> wanted, Set<String> passedOn, TraefikConfig now, Path file)
+            throws InterruptedException {
         long modified = file.toFile().lastModified();
         if (modified != fileModified) {
             fileModified = modified;
@@ -121,10 +122,7 @@ final class TraefikRoutingMonitor {
         faultFrom = wrong;
         String text = wrong.isEmpty() ? "" : HostToRegexpRewriter.withoutExceptions(text(file));
         RoutingFaults routingFaults = new RoutingFaults(
-                file,
-                host -> HostToRegexpRewriter.hasRuleFor(host, text),
-                now.unreadableFiles(),
-                budget.answersLate());
+                file, host -> HostToRegexpRewriter.hasRuleFor(host, text), now.unreadableFiles(), budget.answersLate());
         Map<ServedHostName, RequestPathStepFault> lasting = new LinkedHashMap<>();
         wrong.forEach((name, from) -> {
             if (from.hasPassed()) {

@@ -66,7 +66,8 @@ final class AlarmDebouncer {
 
     /** Takes the causes that the previous process left open. */
     void inherit(List<Cause> open, Instant now) {
-        inherited.putAll(new ActiveAlarms(new Verdict(Condition.UNKNOWN, "", open, Map.of(), Map.of()), _ -> false).raised());
+        inherited.putAll(
+                new ActiveAlarms(new Verdict(Condition.UNKNOWN, "", open, Map.of(), Map.of()), _ -> false).raised());
         settled = now.plus(SETTLING);
     }
 

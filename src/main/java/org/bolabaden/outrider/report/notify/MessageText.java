@@ -63,7 +63,8 @@ final class MessageText {
                 .distinct()
                 .map(MessageText::oneLine)
                 .toList();
-        return sentence(List.of(first)) + (services.isEmpty() ? "" : "; other alerts or events for " + NameListFormatter.of(services));
+        return sentence(List.of(first))
+                + (services.isEmpty() ? "" : "; other alerts or events for " + NameListFormatter.of(services));
     }
 
     /** Says what has happened to one item, or to several sites or nodes alike. */
@@ -88,7 +89,8 @@ final class MessageText {
                         : "resolved after " + lasted + ": " + what;
             case FORGOTTEN ->
                 alarm.isOutage()
-                        ? NameListFormatter.are(names) + " removed or in maintenance (not recovered); alert closed after " + lasted
+                        ? NameListFormatter.are(names)
+                                + " removed or in maintenance (not recovered); alert closed after " + lasted
                         : "alert closed without recovery after " + lasted + ": " + what;
             case BRIEF ->
                 NameListFormatter.are(names) + " back from a short outage"

@@ -34,7 +34,8 @@ final class CollectorRequestHeaders {
                 int colon = line.indexOf(':');
                 if (colon > 0) {
                     // Only the value after a scheme such as "Bearer" is a secret.
-                    KnownSecretsRedactor.ALL.add(line.substring(colon + 1).strip().replaceFirst("^[A-Za-z]+ +", ""));
+                    KnownSecretsRedactor.ALL.add(
+                            line.substring(colon + 1).strip().replaceFirst("^[A-Za-z]+ +", ""));
                     headers.put(
                             line.substring(0, colon).strip(),
                             line.substring(colon + 1).strip());

@@ -123,10 +123,10 @@ public final class OtlpExport implements AutoCloseable {
                 .build();
         return SdkTracerProvider.builder()
                 .setResource(resource)
-                .addSpanProcessor(
-                        BatchSpanProcessor.builder(new MonitoredSpanExporter(to, new ExportFailureReporter(events, "traces")))
-                                .setScheduleDelay(SOON)
-                                .build())
+                .addSpanProcessor(BatchSpanProcessor.builder(
+                                new MonitoredSpanExporter(to, new ExportFailureReporter(events, "traces")))
+                        .setScheduleDelay(SOON)
+                        .build())
                 .build();
     }
 
@@ -215,7 +215,8 @@ public final class OtlpExport implements AutoCloseable {
         write(take(before -> before.proven(sequence, clock.instant())));
     }
 
-    private synchronized List<HealthChangeTrace> take(java.util.function.Function<PendingHealthChangeTraces, PendingHealthChangeTraces.Step> turn) {
+    private synchronized List<HealthChangeTrace> take(
+            java.util.function.Function<PendingHealthChangeTraces, PendingHealthChangeTraces.Step> turn) {
         PendingHealthChangeTraces.Step step = turn.apply(traces);
         traces = step.next();
         return step.done();

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.report.stages;
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
 /**
  * Gives a request that Traefik answers with 500 the remedy for a login server that is named by its container. Without such an answer the

@@ -94,7 +94,8 @@ record DeadNodeDnsAdvice(QueryableStages stages, NodeName self) {
     private static Map<String, List<String>> byName(List<ZoneRecord> records) {
         return records.stream()
                 .collect(Collectors.groupingBy(
-                        record -> record.key().name(), Collectors.mapping(DeadNodeDnsAdvice::address, Collectors.toList())));
+                        record -> record.key().name(),
+                        Collectors.mapping(DeadNodeDnsAdvice::address, Collectors.toList())));
     }
 
     private static String address(ZoneRecord record) {

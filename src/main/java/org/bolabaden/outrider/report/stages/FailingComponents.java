@@ -16,8 +16,8 @@ import org.bolabaden.outrider.support.cause.FaultCauseProvider;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.EventNames;
-import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 
 /**
  * Makes a cause of every source, file and thread that keeps failing. A part needs no code for that: it fails from its event

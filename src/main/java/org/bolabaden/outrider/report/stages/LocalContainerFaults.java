@@ -8,9 +8,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
 /** Collects what this node holds against its own containers, for its verdict and for its peers. It asks nothing. */
 final class LocalContainerFaults {
@@ -24,7 +24,8 @@ final class LocalContainerFaults {
         return Stream.of(
                         NodeStateCollector.usesFinders() ? found(stages) : Stream.<SiteRequestPathFault>empty(),
                         unhealthy(stages),
-                        stages.frontDoor().failedContainers().stream().map(new AuthServerAddressAdvice(stages.discovery())::addedTo))
+                        stages.frontDoor().failedContainers().stream()
+                                .map(new AuthServerAddressAdvice(stages.discovery())::addedTo))
                 .flatMap(Function.identity())
                 .toList();
     }

@@ -11,9 +11,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer.Failure;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer.Order;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
@@ -78,9 +78,10 @@ record MissingCertificates(
         return orders.stream()
                 .filter(order -> order.names().covers(host))
                 .findFirst()
-                .map(order -> new HostNameOrWildcard(host).isPattern() && order.due().isEmpty()
-                        ? withoutWildcard(order)
-                        : awaited(order, String.join(", ", stray.apply(host))));
+                .map(order ->
+                        new HostNameOrWildcard(host).isPattern() && order.due().isEmpty()
+                                ? withoutWildcard(order)
+                                : awaited(order, String.join(", ", stray.apply(host))));
     }
 
     private static RequestPathStepFault withoutWildcard(Order order) {

@@ -12,11 +12,11 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.containerhealth.CopyUnreadyReason;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.containerhealth.CopyUnreadyReason;
 import org.bolabaden.outrider.health.ratelimit.RecentTraefikLatency;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiters;
 import org.bolabaden.outrider.health.sentinel.DataLoss;
@@ -24,11 +24,11 @@ import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.report.verdict.NonBackendCheckFault;
 import org.bolabaden.outrider.report.verdict.CheckFailureClassifier;
 import org.bolabaden.outrider.report.verdict.DetectedFaultCauses;
 import org.bolabaden.outrider.report.verdict.LocalProxyEvidence;
 import org.bolabaden.outrider.report.verdict.NodeState;
+import org.bolabaden.outrider.report.verdict.NonBackendCheckFault;
 import org.bolabaden.outrider.report.verdict.StartingContainerNotices;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -103,7 +103,8 @@ final class NodeStateCollector {
                                 .filter(backend -> stages.containers()
                                         .condition(backend.id())
                                         .equals(Optional.of(CopyUnreadyReason.STARTING)))
-                                .map(backend -> StartingContainerNotices.note(backend.id().service(), backend.node(), now)),
+                                .map(backend -> StartingContainerNotices.note(
+                                        backend.id().service(), backend.node(), now)),
                         PlannedRouting.of(plan).gone().all().stream()
                                 .filter(gone -> gone.missing().isStarting()
                                         && !PlannedRouting.of(plan)
@@ -132,7 +133,9 @@ final class NodeStateCollector {
                     .flatMap(known -> known.verdict().evidence().lastFailure())
                     .flatMap(why -> CheckFailureClassifier.of(
                                     why, stages.services().nodes().containsKey(backend.node()))
-                            .or(() -> budgets().at(backend.address()).flatMap(edge -> CheckFailureClassifier.ofEdge(why, edge))))
+                            .or(() -> budgets()
+                                    .at(backend.address())
+                                    .flatMap(edge -> CheckFailureClassifier.ofEdge(why, edge))))
                     .ifPresent(fault -> faults.put(backend.id(), fault));
         }
         return faults;
@@ -159,7 +162,8 @@ final class NodeStateCollector {
     private VerdictInput.OfNode node(NodeName name) {
         boolean away = planned.reason(name).isPresent();
         boolean slow = budgets().of(name).speed() == RecentTraefikLatency.SLOW;
-        String dns = away || stages.health().isolation().isPresent() ? "" : new DeadNodeDnsAdvice(stages, self).of(name);
+        String dns =
+                away || stages.health().isolation().isPresent() ? "" : new DeadNodeDnsAdvice(stages, self).of(name);
         if (name.equals(self)) {
             return new VerdictInput.OfNode(
                     name.value(),

@@ -15,8 +15,8 @@ import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
 import org.bolabaden.outrider.apply.certificates.CertificateStage;
 import org.bolabaden.outrider.apply.dns.update.DnsRecordsStage;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
-import org.bolabaden.outrider.apply.haproxy.sessions.DrainingSessionsCounter;
 import org.bolabaden.outrider.apply.haproxy.sessions.BackendSessionCounter;
+import org.bolabaden.outrider.apply.haproxy.sessions.DrainingSessionsCounter;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.proxyfiles.AuxiliaryProxyFileWriter;
 import org.bolabaden.outrider.apply.render.OutputStage;
@@ -29,16 +29,16 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.running.RegistryReloadStage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.fleet.containerhealth.RedundantCheckFilter;
+import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
 import org.bolabaden.outrider.fleet.peers.HealthCheckSharingStage;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.PeerReportStage;
-import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
 import org.bolabaden.outrider.fleet.routing.DesiredServicesView;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
-import org.bolabaden.outrider.fleet.containerhealth.RedundantCheckFilter;
 import org.bolabaden.outrider.health.drain.DrainStage;
 import org.bolabaden.outrider.health.outliers.OutlierStage;
 import org.bolabaden.outrider.health.probe.RecentCheckDurations;
@@ -59,8 +59,8 @@ import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.FaultCauseProvider;
 import org.bolabaden.outrider.support.observe.EventLog;
-import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.jboss.logging.Logger;
 
 /**
@@ -169,7 +169,9 @@ public record QueryableStages(
             }
         });
         if (!drains.inForce().isEmpty()) {
-            traefikSessions.busy(this).forEach((backend, load) -> all.merge(backend, load, BackendSessionCounter.Busy::orMore));
+            traefikSessions
+                    .busy(this)
+                    .forEach((backend, load) -> all.merge(backend, load, BackendSessionCounter.Busy::orMore));
         }
         return all;
     }

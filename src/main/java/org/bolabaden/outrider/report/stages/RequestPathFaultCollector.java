@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
@@ -27,14 +27,14 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.verdict.NonBackendCheckFault;
 import org.bolabaden.outrider.report.verdict.CheckFailureClassifier;
+import org.bolabaden.outrider.report.verdict.NonBackendCheckFault;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
 import org.bolabaden.outrider.report.verdict.ServiceHostNameIndex;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the steps that fail on the way to the wanted names, from this node's stages and from its peers' reports. It asks nothing. */
@@ -134,7 +134,8 @@ final class RequestPathFaultCollector {
         return ordered.stream().map(one -> asGraveAs(one, refused.get(one.host())));
     }
 
-    private static SiteRequestPathFault asGraveAs(SiteRequestPathFault order, @Nullable SiteRequestPathFault handshake) {
+    private static SiteRequestPathFault asGraveAs(
+            SiteRequestPathFault order, @Nullable SiteRequestPathFault handshake) {
         if (handshake == null || !handshake.fault().outage()) {
             return order;
         }

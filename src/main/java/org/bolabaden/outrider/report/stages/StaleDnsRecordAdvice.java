@@ -27,8 +27,9 @@ record StaleDnsRecordAdvice(Set<String> ofNode, Set<String> ofOthers) {
         if (last && addresses.stream().noneMatch(StaleDnsRecordAdvice::isPublic)) {
             return "";
         }
-        return "DNS still sends clients to that node: take " + listed(addresses, this::isDead) + " out of the records of "
-                + names(leading) + (last ? ", and put a running node's address in its place." : ".");
+        return "DNS still sends clients to that node: take " + listed(addresses, this::isDead)
+                + " out of the records of " + names(leading)
+                + (last ? ", and put a running node's address in its place." : ".");
     }
 
     /** Returns the remedy for a resolver's answers, which may show a CDN or a NAT in place of the nodes. */

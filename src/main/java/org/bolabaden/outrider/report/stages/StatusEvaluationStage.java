@@ -13,12 +13,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.report.verdict.SitesBeingRedeployed;
 import org.bolabaden.outrider.report.verdict.ContainerLogsAdvice;
 import org.bolabaden.outrider.report.verdict.CrashLoops;
 import org.bolabaden.outrider.report.verdict.LatestVerdict;
 import org.bolabaden.outrider.report.verdict.NodeState;
 import org.bolabaden.outrider.report.verdict.RedeployGraceTimers;
+import org.bolabaden.outrider.report.verdict.SitesBeingRedeployed;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventLog;
@@ -132,7 +132,8 @@ public final class StatusEvaluationStage implements Stage {
                 .forEach(peer -> peer.view()
                         .ifPresent(view -> nodes.put(
                                 peer.node(),
-                                new ContainerLogsAdvice.OfNode(view.runs(), reports.getOrDefault(peer.node(), Set.of())))));
+                                new ContainerLogsAdvice.OfNode(
+                                        view.runs(), reports.getOrDefault(peer.node(), Set.of())))));
         nodes.put(
                 all.services().nameOf(all.settings().node()),
                 new ContainerLogsAdvice.OfNode(

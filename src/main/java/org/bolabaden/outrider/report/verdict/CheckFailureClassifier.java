@@ -2,9 +2,9 @@ package org.bolabaden.outrider.report.verdict;
 
 import java.util.Optional;
 import java.util.Set;
+import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.ratelimit.RecentTraefikLatency;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
-import org.bolabaden.outrider.health.probe.FailureReason;
 
 /** Recognises health checks that failed for a reason outside the checked backend. */
 public final class CheckFailureClassifier {
@@ -48,6 +48,8 @@ public final class CheckFailureClassifier {
             return Optional.of(NonBackendCheckFault.SLOW_TRAEFIK);
         }
         // No container takes part in a handshake.
-        return inHandshake || speed == RecentTraefikLatency.STALLED ? Optional.of(NonBackendCheckFault.STALLED_TRAEFIK) : Optional.empty();
+        return inHandshake || speed == RecentTraefikLatency.STALLED
+                ? Optional.of(NonBackendCheckFault.STALLED_TRAEFIK)
+                : Optional.empty();
     }
 }

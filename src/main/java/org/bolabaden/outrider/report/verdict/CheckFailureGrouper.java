@@ -23,7 +23,8 @@ final class CheckFailureGrouper {
 
     private CheckFailureGrouper() {}
 
-    static List<Cause> of(VerdictInput facts, VerdictPhrases words, ServiceFaultDiagnoser judged, RequestPathFaultCauses names) {
+    static List<Cause> of(
+            VerdictInput facts, VerdictPhrases words, ServiceFaultDiagnoser judged, RequestPathFaultCauses names) {
         Map<Place, Victims> found = new LinkedHashMap<>();
         for (OfService service : facts.services()) {
             boolean down = judged.conditions().get(service.name()) == Condition.DOWN

@@ -10,7 +10,8 @@ import org.bolabaden.outrider.support.cause.Cause;
  *
  * @param checks why checks fail, where that is no fault of the backend
  */
-public record DetectedFaultCauses(List<Cause> causes, List<VerdictInput.OfName> names, Map<BackendId, NonBackendCheckFault> checks) {
+public record DetectedFaultCauses(
+        List<Cause> causes, List<VerdictInput.OfName> names, Map<BackendId, NonBackendCheckFault> checks) {
 
     /** The findings with all finders switched off. */
     public static final DetectedFaultCauses NONE = new DetectedFaultCauses(List.of(), List.of(), Map.of());

@@ -39,7 +39,8 @@ final class NodeFaultDiagnoser {
     private final Set<String> failed = new HashSet<>();
     private final Map<String, Condition> conditions = new LinkedHashMap<>();
 
-    NodeFaultDiagnoser(VerdictInput facts, VerdictPhrases words, ServiceFaultDiagnoser judged, RequestPathFaultCauses names) {
+    NodeFaultDiagnoser(
+            VerdictInput facts, VerdictPhrases words, ServiceFaultDiagnoser judged, RequestPathFaultCauses names) {
         this.names = names;
         this.judged = judged;
         this.facts = facts;

@@ -9,8 +9,8 @@ public enum NonBackendCheckFault {
             "Use a certificate from a public CA, or name its CA: discovery.ca_file in watcher.yaml"
                     + " for a node's Traefik, 'ca' in services.yaml for a backend listed there."),
     OUTDATED_CERTIFICATE(
-            "the certificate of %s is out of date", "Renew it. If its validity dates are right, correct"
-                    + " this node's clock."),
+            "the certificate of %s is out of date",
+            "Renew it. If its validity dates are right, correct" + " this node's clock."),
     OTHER_NAME_IN_CERTIFICATE(
             "the certificate of %s is for another name", "Give it a certificate that covers the requested name."),
     UNREADABLE_FILE(

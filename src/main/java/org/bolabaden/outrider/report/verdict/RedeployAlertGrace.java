@@ -32,7 +32,8 @@ public record RedeployAlertGrace(Set<String> containers, Set<String> updating, S
     private static final Set<CauseKind> OF_ONE_COPY = Set.of(CauseKind.BACKEND, CauseKind.OUTLIER);
 
     /** Finds what waits in a verdict on those facts. */
-    public static RedeployAlertGrace of(VerdictInput facts, Verdict verdict, Set<String> containers, Set<String> announced) {
+    public static RedeployAlertGrace of(
+            VerdictInput facts, Verdict verdict, Set<String> containers, Set<String> announced) {
         Set<String> updating = announced.stream()
                 .filter(name -> verdict.services().get(name) != Condition.DOWN)
                 .collect(Collectors.toSet());

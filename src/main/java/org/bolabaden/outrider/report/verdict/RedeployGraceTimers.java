@@ -44,8 +44,8 @@ public record RedeployGraceTimers(Map<String, Update> running, Map<String, Insta
 
         Update seen(boolean isOut, boolean copyFails, boolean broken, Instant now) {
             boolean served = !out && !isOut && !copyFails && hasLasted(turned, SERVED, now);
-            boolean done =
-                    note.step() == ContainerUpdatePhase.STARTED && (served || (broken && hasLasted(since, OWN_ERRORS, now)));
+            boolean done = note.step() == ContainerUpdatePhase.STARTED
+                    && (served || (broken && hasLasted(since, OWN_ERRORS, now)));
             return new Update(note, since, isOut, isOut == out ? turned : now, over || done);
         }
 
@@ -53,7 +53,11 @@ public record RedeployGraceTimers(Map<String, Update> running, Map<String, Insta
             return !over
                     && !(out && hasLasted(turned, RedeployAlertGrace.LONGEST, now))
                     && !hasLasted(
-                            since, note.step() == ContainerUpdatePhase.STOPPED ? WITHOUT_SUCCESSOR : RedeployAlertGrace.LONGEST, now);
+                            since,
+                            note.step() == ContainerUpdatePhase.STOPPED
+                                    ? WITHOUT_SUCCESSOR
+                                    : RedeployAlertGrace.LONGEST,
+                            now);
         }
     }
 

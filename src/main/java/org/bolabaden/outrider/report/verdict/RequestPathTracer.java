@@ -225,7 +225,9 @@ public final class RequestPathTracer {
 
     private StepResult ownerRouter(TracedRequestTarget to) {
         if (!to.isRouted()) {
-            return StepResult.notNeeded(RequestPathStep.OWNER_ROUTER, "the backend is reached at its own port, not through its node's Traefik");
+            return StepResult.notNeeded(
+                    RequestPathStep.OWNER_ROUTER,
+                    "the backend is reached at its own port, not through its node's Traefik");
         }
         if (to.backend().isEmpty() || (!to.serving() && to.failure().isEmpty())) {
             return StepResult.unknown(RequestPathStep.OWNER_ROUTER, NOT_REACHED);

@@ -139,8 +139,9 @@ final class SiteHealthEvaluator {
                 .filter(row -> row.node().isPresent() && row.source() != RequestedHostPort.Source.TLS_DOMAINS)
                 .filter(row -> !row.host().isEmpty() && !byName.containsKey(row.host()))
                 .toList();
-        Set<String> served =
-                rows.isEmpty() ? Set.of() : ServiceHostNameIndex.of(state.plan()).keySet();
+        Set<String> served = rows.isEmpty()
+                ? Set.of()
+                : ServiceHostNameIndex.of(state.plan()).keySet();
         return rows.stream().filter(row -> !served.contains(row.host()));
     }
 

@@ -27,7 +27,8 @@ record SiteHealthVerdict(Condition condition, Optional<Cause> cause, boolean exc
      * @param checked its condition by its checks alone
      * @param found the faults that concern it, the worst first
      */
-    static SiteHealthVerdict of(String name, Condition checked, List<Cause> found, SiteHealthEvidence facts, Instant now) {
+    static SiteHealthVerdict of(
+            String name, Condition checked, List<Cause> found, SiteHealthEvidence facts, Instant now) {
         List<Cause> outages =
                 found.stream().filter(cause -> cause.down().contains(name)).toList();
         boolean seemsServed = outages.isEmpty() && (checked == Condition.WELL || checked == Condition.TROUBLE);
@@ -77,7 +78,12 @@ record SiteHealthVerdict(Condition condition, Optional<Cause> cause, boolean exc
                         List.of(name)));
             case PARTLY_FAILED ->
                 Optional.of(Cause.ofService(
-                        CauseKind.VISIT, name, "some routes or new connections to " + name + " fail", way.account(), way.next(), now));
+                        CauseKind.VISIT,
+                        name,
+                        "some routes or new connections to " + name + " fail",
+                        way.account(),
+                        way.next(),
+                        now));
             case ERRORS ->
                 Optional.of(Cause.ofService(
                         CauseKind.FAILING,

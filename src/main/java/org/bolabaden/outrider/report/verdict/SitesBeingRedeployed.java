@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.docker.LabelledHostsAndPorts;
 import org.bolabaden.outrider.fleet.docker.ContainerUpdateAnnouncement;
+import org.bolabaden.outrider.fleet.docker.LabelledHostsAndPorts;
 import org.bolabaden.outrider.fleet.gone.MissingServiceReason;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
@@ -21,8 +21,8 @@ public final class SitesBeingRedeployed {
     public static Map<String, ContainerUpdateAnnouncement> of(Plan plan, List<Set<String>> reports) {
         Map<String, ContainerUpdateAnnouncement> steps = new HashMap<>();
         ContainerUpdateAnnouncement.read(reports.stream().flatMap(Set::stream))
-                .forEach((note, requests) ->
-                        names(plan, new LabelledHostsAndPorts(requests)).forEach(name -> steps.putIfAbsent(name, note)));
+                .forEach((note, requests) -> names(plan, new LabelledHostsAndPorts(requests))
+                        .forEach(name -> steps.putIfAbsent(name, note)));
         PlannedRouting.of(plan).gone().all().stream()
                 .filter(gone -> gone.isDown() && gone.missing().absence() == MissingServiceReason.CRASHED)
                 .forEach(gone -> steps.remove(gone.service().value()));

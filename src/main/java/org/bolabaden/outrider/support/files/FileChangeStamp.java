@@ -26,7 +26,8 @@ public record FileChangeStamp(Map<String, Object> attributes) {
 
     public static FileChangeStamp of(Path file) {
         try {
-            return new FileChangeStamp(Files.readAttributes(file, "unix:dev,ino,size,lastModifiedTime,ctime,mode,uid,gid"));
+            return new FileChangeStamp(
+                    Files.readAttributes(file, "unix:dev,ino,size,lastModifiedTime,ctime,mode,uid,gid"));
         } catch (IOException missing) {
             return new FileChangeStamp(Map.of());
         }

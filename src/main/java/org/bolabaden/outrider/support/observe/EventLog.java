@@ -200,8 +200,8 @@ public final class EventLog implements EventSink, AutoCloseable {
     private void reportDropped() {
         long count = dropped.getAndSet(0);
         if (count > 0) {
-            Event event =
-                    Event.warn("events_dropped").reason(count + " lines were dropped, because Outrider's output was not read fast enough");
+            Event event = Event.warn("events_dropped")
+                    .reason(count + " lines were dropped, because Outrider's output was not read fast enough");
             counts.told(event);
             write(new RecordedEvent(0, clock.instant(), event));
         }

@@ -164,7 +164,8 @@ public final class LibraryLogEventBridge extends Handler {
         private static String printer() {
             return StackWalker.getInstance()
                     .walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-                            .filter(name -> !name.startsWith("java.") && !name.startsWith(LibraryLogEventBridge.class.getName()))
+                            .filter(name -> !name.startsWith("java.")
+                                    && !name.startsWith(LibraryLogEventBridge.class.getName()))
                             .findFirst())
                     .orElse("the JDK");
         }

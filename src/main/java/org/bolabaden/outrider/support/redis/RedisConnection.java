@@ -56,7 +56,8 @@ public final class RedisConnection {
     }
 
     private RedisConnection connected(io.vertx.redis.client.RedisConnection made) {
-        connection = made.handler(response -> heard(VertxResponseConverter.reply(response))).exceptionHandler(this::ended);
+        connection = made.handler(response -> heard(VertxResponseConverter.reply(response)))
+                .exceptionHandler(this::ended);
         return this;
     }
 
@@ -93,7 +94,8 @@ public final class RedisConnection {
         }
         Future<Reply> sent = connection
                 .send(request)
-                .transform(done -> closedBy == null ? VertxResponseConverter.outcome(done) : Future.failedFuture(closedBy));
+                .transform(done ->
+                        closedBy == null ? VertxResponseConverter.outcome(done) : Future.failedFuture(closedBy));
         Future<Reply> answer = subscription == null ? sent : subscription.nextAnswer();
         if (subscription != null) {
             // On a subscribed connection, the client may take a published message for the reply, so Subscription tells

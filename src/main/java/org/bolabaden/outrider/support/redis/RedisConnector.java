@@ -110,9 +110,10 @@ public record RedisConnector(
             return link.ask(within, "SENTINEL", "MYID")
                     .onSuccess(answer -> open.accept(target))
                     .map(link)
-                    .recover(refused -> refused instanceof RedisErrorReplyException one && WANTS_LOGIN.contains(one.code())
-                            ? authenticate(link, target, password.get(), within)
-                            : Future.failedFuture(refused));
+                    .recover(refused ->
+                            refused instanceof RedisErrorReplyException one && WANTS_LOGIN.contains(one.code())
+                                    ? authenticate(link, target, password.get(), within)
+                                    : Future.failedFuture(refused));
         }
         return authenticate(link, target, password.get(), within)
                 .recover(refused -> target.use() == LoginUse.ALWAYS

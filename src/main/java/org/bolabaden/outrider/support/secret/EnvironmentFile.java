@@ -95,7 +95,8 @@ public final class EnvironmentFile {
                 if (assignment.matches()) {
                     text(assignment.group(2).strip(), at);
                 } else if (!IGNORED.matcher(lines.get(at)).matches()) {
-                    mistakes.add(place(at) + ": the line is ignored, expected NAME=VALUE; a value cannot span several lines");
+                    mistakes.add(place(at)
+                            + ": the line is ignored, expected NAME=VALUE; a value cannot span several lines");
                 }
             } catch (IOException unclear) {
                 mistakes.add(String.valueOf(unclear.getMessage()));

@@ -16,7 +16,8 @@ public final class HostileCertificates {
 
     public static List<Target> targets() {
         return List.of(Target.refusing("certificate-pem", UnusableCertificateException.class, input -> {
-            ParsedPem pem = CertificateFileParser.read(Path.of("import/site.pem"), input).orElseThrow();
+            ParsedPem pem = CertificateFileParser.read(Path.of("import/site.pem"), input)
+                    .orElseThrow();
             CertificateKeyMatcher pairs = new CertificateKeyMatcher(
                     Map.of(Path.of("import/site.pem"), pem),
                     CertificateOrigin.importedBy(new NodeName("alder")),

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.bolabaden.outrider.apply.dns.ZoneChange.Purpose;
 import org.bolabaden.outrider.apply.dns.RecordSetPlan.Standing;
+import org.bolabaden.outrider.apply.dns.ZoneChange.Purpose;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -156,13 +156,15 @@ class RulesTest {
                 "::"
             })
     void theInternetDoesNotRoute(String address) {
-        assertThat(PublicAddressClassifier.isPublic(InetAddress.ofLiteral(address))).isFalse();
+        assertThat(PublicAddressClassifier.isPublic(InetAddress.ofLiteral(address)))
+                .isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"203.0.113.5", "100.128.0.1", "172.32.0.1", "2a01:4f8::1", "2001:db8::5"})
     void theInternetRoutes(String address) {
-        assertThat(PublicAddressClassifier.isPublic(InetAddress.ofLiteral(address))).isTrue();
+        assertThat(PublicAddressClassifier.isPublic(InetAddress.ofLiteral(address)))
+                .isTrue();
     }
 
     @ParameterizedTest

@@ -24,8 +24,8 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.Drains;
@@ -109,7 +109,12 @@ public final class RenderedHaproxy implements AutoCloseable {
         return Planner.plan(
                         1,
                         PlanInput.judged(
-                                registry, LoadBalancingSettings.DEFAULT, verdicts, named(registry), Drains.NONE, Instant.EPOCH))
+                                registry,
+                                LoadBalancingSettings.DEFAULT,
+                                verdicts,
+                                named(registry),
+                                Drains.NONE,
+                                Instant.EPOCH))
                 .plan();
     }
 

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.traefik.AcmeChallengeRelayRouters;
-import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
-import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouters;
-import org.bolabaden.outrider.fleet.traefik.PlannedAuxiliaryFiles;
 import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouterFile;
+import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouters;
+import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
+import org.bolabaden.outrider.fleet.traefik.PlannedAuxiliaryFiles;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,7 +86,14 @@ class AuxiliaryProxyFileWriterTest {
         AcmeChallengeRelayRouters challenges =
                 new AcmeChallengeRelayRouters(List.of("web"), new Endpoint("127.0.0.1", 9190), false, true);
 
-        plan(1, blocked, Map.of(AuxiliaryRouterFile.HOP, Optional.of(HOP), AuxiliaryRouterFile.CHALLENGES, Optional.of(challenges)));
+        plan(
+                1,
+                blocked,
+                Map.of(
+                        AuxiliaryRouterFile.HOP,
+                        Optional.of(HOP),
+                        AuxiliaryRouterFile.CHALLENGES,
+                        Optional.of(challenges)));
 
         assertThat(files.causes(Instant.EPOCH)).singleElement().asString().contains("outrider-acme.yaml");
         assertThat(files.authoritiesFault()).isPresent();

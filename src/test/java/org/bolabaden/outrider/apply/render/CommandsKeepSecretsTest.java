@@ -67,7 +67,8 @@ class CommandsKeepSecretsTest {
 
         ReloadStrategy.Outcome outcome = new ReloadCommandRunner(commands, Duration.ofSeconds(30)).reload(template);
 
-        assertThat(outcome).isEqualTo(new ReloadStrategy.Outcome.Failed("the reload command sh ended with 1: no: token=…"));
+        assertThat(outcome)
+                .isEqualTo(new ReloadStrategy.Outcome.Failed("the reload command sh ended with 1: no: token=…"));
     }
 
     @Test

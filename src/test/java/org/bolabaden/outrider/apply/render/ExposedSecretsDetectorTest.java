@@ -121,6 +121,9 @@ class ExposedSecretsDetectorTest {
                 .contains("the secret for forwarding between nodes")
                 .doesNotContain(hop.key());
         node.model = plain;
-        assertThat(node.preview().getFirst().exposure(plain)).get().asString().contains("the secret for forwarding between nodes");
+        assertThat(node.preview().getFirst().exposure(plain))
+                .get()
+                .asString()
+                .contains("the secret for forwarding between nodes");
     }
 }

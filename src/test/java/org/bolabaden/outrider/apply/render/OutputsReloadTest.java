@@ -254,7 +254,7 @@ class OutputsReloadTest {
         assertThat(status.reason().orElseThrow())
                 .isEqualTo(template.output()
                         + ": is written, but HAProxy does not run this file:"
-                                + " the running configuration has no frontend fe:redis, backend redis,"
+                        + " the running configuration has no frontend fe:redis, backend redis,"
                         + " backend 3, backend 4, backend 5 and 1 more; start it with -f " + template.output());
         node.later(Duration.ofMinutes(10));
         node.model = TestModels.model(50, "redis");

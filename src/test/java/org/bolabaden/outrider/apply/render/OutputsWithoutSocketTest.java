@@ -15,8 +15,8 @@ import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.Drains;
@@ -77,7 +77,13 @@ class OutputsWithoutSocketTest {
                 Map.of(chosen.service(), new Primary.Offered(chosen, Instant.EPOCH, Optional.empty(), "test"));
         Plan plan = Planner.plan(
                         1,
-                        PlanInput.judged(registry, LoadBalancingSettings.DEFAULT, verdicts, primaries, Drains.NONE, Instant.EPOCH))
+                        PlanInput.judged(
+                                registry,
+                                LoadBalancingSettings.DEFAULT,
+                                verdicts,
+                                primaries,
+                                Drains.NONE,
+                                Instant.EPOCH))
                 .plan();
         node.model = TemplateModelBuilder.of("1", registry.version(), files.settings(), plan, true);
     }

@@ -14,9 +14,9 @@ import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -65,7 +65,13 @@ class CatchAllShadowingExplainerTest {
                         Backend::id, _ -> new BackendVerdict(Status.UP, Instant.EPOCH, "test", Optional.empty())));
         Plan plan = Planner.plan(
                         1,
-                        PlanInput.judged(registry, LoadBalancingSettings.DEFAULT, verdicts, Map.of(), Drains.NONE, Instant.EPOCH))
+                        PlanInput.judged(
+                                registry,
+                                LoadBalancingSettings.DEFAULT,
+                                verdicts,
+                                Map.of(),
+                                Drains.NONE,
+                                Instant.EPOCH))
                 .plan();
         LiveRouterPlanner traefik = LiveRouterPlanner.asked(node);
         Template only = node.templates().getFirst();

@@ -103,7 +103,8 @@ class ReloadTest {
                 new Check.Common(new Check.Schedule(Duration.ofHours(1), Duration.ofMillis(500))),
                 new Check.Http.Request("GET", "/_healthz", java.util.Optional.empty(), Map.of()),
                 Check.Http.Expectation.of(
-                        org.bolabaden.outrider.config.registry.checks.HttpStatusRanges.DEFAULT, java.util.Optional.empty()),
+                        org.bolabaden.outrider.config.registry.checks.HttpStatusRanges.DEFAULT,
+                        java.util.Optional.empty()),
                 Optional.empty(),
                 HttpVersion.HTTP_1_1);
         traefik.write("out.yaml", text(service(S).check(rare).peer(one.port()).peer(two.port())));

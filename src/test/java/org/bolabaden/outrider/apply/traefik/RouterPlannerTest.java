@@ -35,7 +35,8 @@ class RouterPlannerTest {
         return UserDefinedRouter.of("theirs@docker", rule, List.of(middlewares), false, 0);
     }
 
-    private static Decision decide(ServiceBuilder service, List<UserDefinedRouter> before, UserDefinedRouter... others) {
+    private static Decision decide(
+            ServiceBuilder service, List<UserDefinedRouter> before, UserDefinedRouter... others) {
         return RouterPlanner.decide(
                 List.of(service.build()),
                 NodeSettings.Traefik.DEFAULT,

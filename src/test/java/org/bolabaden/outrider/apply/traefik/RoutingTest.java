@@ -17,8 +17,8 @@ import org.bolabaden.outrider.apply.traefik.Renderings.ServiceBuilder;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.CachePolicy;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
+import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.fleet.traefik.Asking;
 import org.bolabaden.outrider.fleet.traefik.Asking.Answer;
@@ -79,7 +79,8 @@ class RoutingTest {
     private static void write(TraefikProcess traefik, String text) {
         Template template =
                 new Template("builtin:traefik-http", traefik.provided().resolve("out.yaml"), List.of(), List.of());
-        assertThat(new DynamicConfigurationCheck().problems(List.of(new CandidateConfigFile(template, template.output(), text))))
+        assertThat(new DynamicConfigurationCheck()
+                        .problems(List.of(new CandidateConfigFile(template, template.output(), text))))
                 .isEmpty();
         String marker = "m" + System.nanoTime();
         traefik.write("out.yaml", text);
@@ -308,7 +309,8 @@ class RoutingTest {
         Template template =
                 new Template("builtin:traefik-http", traefik.provided().resolve("out.yaml"), List.of(), List.of());
 
-        assertThat(new DynamicConfigurationCheck().problems(List.of(new CandidateConfigFile(template, template.output(), bad))))
+        assertThat(new DynamicConfigurationCheck()
+                        .problems(List.of(new CandidateConfigFile(template, template.output(), bad))))
                 .first()
                 .asString()
                 .contains("unknown key 'healthChek'");

@@ -100,8 +100,8 @@ class RedeployAffectedBackendsTest {
                 .map(site -> service(site + ".example.org", "node2"))
                 .toList();
 
-        RedeployAffectedBackends target =
-                RedeployAffectedBackends.find(name, elsewhere, List.of(), LeftoverDrains.of(drains, new NodeName("node1")));
+        RedeployAffectedBackends target = RedeployAffectedBackends.find(
+                name, elsewhere, List.of(), LeftoverDrains.of(drains, new NodeName("node1")));
 
         assertThat(target.services()).isEqualTo(elsewhere.subList(0, 2));
         assertThat(target.leftOut()).containsExactly("shop.example.org/node1:80", "cart.example.org/node1:80");

@@ -15,11 +15,11 @@ import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -71,7 +71,13 @@ final class ImportedRegistry {
         var verdicts = registry.backends().stream().collect(Collectors.toMap(Backend::id, _ -> up));
         Plan plan = Planner.plan(
                         1,
-                        PlanInput.judged(registry, LoadBalancingSettings.DEFAULT, verdicts, Map.of(), Drains.NONE, Instant.EPOCH))
+                        PlanInput.judged(
+                                registry,
+                                LoadBalancingSettings.DEFAULT,
+                                verdicts,
+                                Map.of(),
+                                Drains.NONE,
+                                Instant.EPOCH))
                 .plan();
         var models = TemplateModelBuilder.of(settings, "v", plan, LiveRouterPlanner.asked(settings));
         List<String> files = new ArrayList<>();

@@ -106,7 +106,8 @@ class GitBranchPullerTest {
         for (String content : new String[] {"two", "three"}) {
             String before = repository.head();
             repository.write("services.yaml", content).push();
-            assertThat(fetch()).isEqualTo(new GitBranchPuller.Look.Fetched(repository.head(), Optional.of(before), false));
+            assertThat(fetch())
+                    .isEqualTo(new GitBranchPuller.Look.Fetched(repository.head(), Optional.of(before), false));
         }
 
         assertThat(current().resolve("services.yaml")).hasContent("three");

@@ -32,15 +32,18 @@ class GitCommitListingTest {
 
     @Test
     void aLinkIsNamed() {
-        assertThat(GitCommitListing.of("120000 blob " + HASH + "      11\ta.yaml\0").fault())
+        assertThat(GitCommitListing.of("120000 blob " + HASH + "      11\ta.yaml\0")
+                        .fault())
                 .hasValueSatisfying(fault -> assertThat(fault).contains("symbolic link 'a.yaml'"));
     }
 
     @Test
     void tooMuchIsNoRegistry() {
-        assertThat(GitCommitListing.of(file("big", GitCommitListing.MAX_BYTES + 1)).fault())
+        assertThat(GitCommitListing.of(file("big", GitCommitListing.MAX_BYTES + 1))
+                        .fault())
                 .isPresent();
-        assertThat(GitCommitListing.of(file("fits", GitCommitListing.MAX_BYTES)).fault()).isEmpty();
+        assertThat(GitCommitListing.of(file("fits", GitCommitListing.MAX_BYTES)).fault())
+                .isEmpty();
         String many = IntStream.rangeClosed(0, GitCommitListing.MAX_FILES)
                 .mapToObj(i -> file("f" + i, 1))
                 .collect(Collectors.joining());

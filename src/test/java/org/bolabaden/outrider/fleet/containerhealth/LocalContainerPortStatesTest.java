@@ -28,7 +28,8 @@ class LocalContainerPortStatesTest {
     private Instant now = Instant.EPOCH;
 
     private void given(boolean login, boolean mayWake, Endpoint... ports) {
-        LocalRouteContainer container = new LocalRouteContainer(LocalRouteContainer.Kind.SERVERS, List.of(ports), login, mayWake);
+        LocalRouteContainer container =
+                new LocalRouteContainer(LocalRouteContainer.Kind.SERVERS, List.of(ports), login, mayWake);
         name = new DiscoveredBackend(
                 TestBackends.local("shop", "node1", 443)
                         .with(ContainerServices.check(checked, NodeSettings.HealthChecks.DEFAULT.schedule())),

@@ -48,7 +48,13 @@ class UnreadyCopyFilterTest {
 
     private void follow() {
         LocalRouteContainer own = new LocalRouteContainer(
-                LocalRouteContainer.Kind.SERVERS, List.copyOf(ports.keySet()), false, false, "shop@docker", false, false);
+                LocalRouteContainer.Kind.SERVERS,
+                List.copyOf(ports.keySet()),
+                false,
+                false,
+                "shop@docker",
+                false,
+                false);
         gate.follow(
                 List.of(
                         new DiscoveredBackend(HERE, ROUTE, true, false, Optional.of(own)),

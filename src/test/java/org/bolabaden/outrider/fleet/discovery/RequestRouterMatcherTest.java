@@ -19,11 +19,11 @@ import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
@@ -85,7 +85,9 @@ class RequestRouterMatcherTest {
                 Optional.of(URI.create("http://10.8.0.1")),
                 new EntryPoints(Optional.of("websecure"), Optional.of("web"), true, true),
                 List.of(Offers.route(SHOP)
-                        .with(EntryPointScheme.HTTP, new AdvertisedRouter(24, 24, "", HeaderForwardingRequirements.NONE))),
+                        .with(
+                                EntryPointScheme.HTTP,
+                                new AdvertisedRouter(24, 24, "", HeaderForwardingRequirements.NONE))),
                 List.of(),
                 List.of(),
                 Optional.empty(),
@@ -96,7 +98,8 @@ class RequestRouterMatcherTest {
                 .hasValue(new RequestDestination.OfService(new ServiceName(SHOP)));
     }
 
-    private static DiscoveredState state(Path directory, Map<NodeName, NodeRouteAdvertisement> offers) throws Exception {
+    private static DiscoveredState state(Path directory, Map<NodeName, NodeRouteAdvertisement> offers)
+            throws Exception {
         Files.writeString(directory.resolve("watcher.yaml"), "node: node1\ndiscovery: {}\n");
         Files.writeString(directory.resolve("services.yaml"), """
                 version: 1
@@ -109,6 +112,7 @@ class RequestRouterMatcherTest {
         NodeSettings settings = files.settings();
         return SharedServicesFixture.state(
                 new Configuration(settings, files.registry(settings), NOW),
-                new DiscoveredServicesMergeResult.Input(offers, Map.of(), HopProbeSnapshot.NOTHING, "", DeadAndRenamedNodes.ALL_ALIVE));
+                new DiscoveredServicesMergeResult.Input(
+                        offers, Map.of(), HopProbeSnapshot.NOTHING, "", DeadAndRenamedNodes.ALL_ALIVE));
     }
 }

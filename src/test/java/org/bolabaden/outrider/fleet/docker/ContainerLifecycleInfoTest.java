@@ -37,8 +37,8 @@ class ContainerLifecycleInfoTest {
         "die:1 exited exited exited absent,,false",
         "die:1 restarting absent,,false"
     })
-    void onlyAnOrderlyStopIsAnUpdateAndOnlyARemovalAtOnceKeepsACrash(String story, ContainerUpdatePhase step, boolean crash)
-            throws IOException {
+    void onlyAnOrderlyStopIsAnUpdateAndOnlyARemovalAtOnceKeepsACrash(
+            String story, ContainerUpdatePhase step, boolean crash) throws IOException {
         ContainerUpdateTracker updates = new ContainerUpdateTracker();
         AutoRemovedContainerCrashes crashes = new AutoRemovedContainerCrashes();
 
@@ -66,7 +66,8 @@ class ContainerLifecycleInfoTest {
             }
         }
 
-        Map<ContainerUpdateAnnouncement, Set<String>> told = ContainerUpdateAnnouncement.read(updates.entries().stream());
+        Map<ContainerUpdateAnnouncement, Set<String>> told =
+                ContainerUpdateAnnouncement.read(updates.entries().stream());
         assertThat(told.keySet().stream().map(ContainerUpdateAnnouncement::step).findFirst())
                 .isEqualTo(Optional.ofNullable(step));
         assertThat(told.values()).allMatch(Set.of(REQUEST)::equals);

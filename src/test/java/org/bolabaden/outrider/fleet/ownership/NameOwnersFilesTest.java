@@ -40,7 +40,9 @@ class NameOwnersFilesTest {
         HostNameOwnership ownership = owners.of(List.of(of(BIRCH, "shop", 1).build(), blog));
 
         assertThat(ownership.served()).containsExactly(List.of(blog));
-        assertThat(ownership.refused()).extracting(RejectedHostNameClaim::kind).containsExactly(RejectedHostNameClaim.Kind.WRITTEN);
+        assertThat(ownership.refused())
+                .extracting(RejectedHostNameClaim::kind)
+                .containsExactly(RejectedHostNameClaim.Kind.WRITTEN);
     }
 
     @Test
@@ -54,7 +56,8 @@ class NameOwnersFilesTest {
 
     @Test
     void aNodeThatIsNotListedIsToldWhichNodesAre() {
-        HostNameOwnershipRules owners = new HostNameOwnershipRules(Claims.registry(ALDER, CEDAR), DeadAndRenamedNodes.ALL_ALIVE);
+        HostNameOwnershipRules owners =
+                new HostNameOwnershipRules(Claims.registry(ALDER, CEDAR), DeadAndRenamedNodes.ALL_ALIVE);
 
         assertThat(owners.whyNot(SHOP, BIRCH).orElseThrow())
                 .startsWith("services.yaml gives shop.example.org to alder, cedar; stop the container on birch");

@@ -109,11 +109,13 @@ class NameOwnersPropertiesTest {
         List<Claim> claims = claims(random);
         DeadAndRenamedNodes death = new DeadAndRenamedNodes(Map.of(ALDER, Claims.at(LAST_MINUTE)), Map.of());
         List<Claim> guarded =
-                serving(new HostNameOwnershipRules(Claims.registry(), DeadAndRenamedNodes.ALL_ALIVE).of(claims)).stream()
+                serving(new HostNameOwnershipRules(Claims.registry(), DeadAndRenamedNodes.ALL_ALIVE).of(claims))
+                        .stream()
                         .filter(claim -> claim.isGuarded() && claim.runs())
                         .toList();
 
-        assertThat(serving(new HostNameOwnershipRules(Claims.registry(), death).of(claims))).containsAll(guarded);
+        assertThat(serving(new HostNameOwnershipRules(Claims.registry(), death).of(claims)))
+                .containsAll(guarded);
     }
 
     @Property(tries = 10_000, seed = "5")

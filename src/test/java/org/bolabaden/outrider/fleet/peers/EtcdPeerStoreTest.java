@@ -90,7 +90,9 @@ class EtcdPeerStoreTest {
 
     private EtcdPeerStore carrier(List<URI> endpoints, Optional<LoginCredentials> login, String node, Ears ears) {
         return carrier(
-                new SharedStoreSettings.Etcd(endpoints, login, Optional.empty(), Optional.empty(), "/outrider/"), node, ears);
+                new SharedStoreSettings.Etcd(endpoints, login, Optional.empty(), Optional.empty(), "/outrider/"),
+                node,
+                ears);
     }
 
     private EtcdPeerStore carrier(SharedStoreSettings.Etcd settings, String node, Ears ears) {
@@ -267,7 +269,9 @@ class EtcdPeerStoreTest {
         await().atMost(SOON).until(ears::reaches);
     }
 
-    private SharedStoreSettings.Etcd settings(Path authority, Optional<HealthCheckTlsSettings.Credentials> credentials) {
-        return new SharedStoreSettings.Etcd(List.of(url), Optional.empty(), Optional.of(authority), credentials, "/outrider/");
+    private SharedStoreSettings.Etcd settings(
+            Path authority, Optional<HealthCheckTlsSettings.Credentials> credentials) {
+        return new SharedStoreSettings.Etcd(
+                List.of(url), Optional.empty(), Optional.of(authority), credentials, "/outrider/");
     }
 }

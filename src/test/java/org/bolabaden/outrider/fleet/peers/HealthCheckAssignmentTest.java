@@ -31,7 +31,9 @@ class HealthCheckAssignmentTest {
     }
 
     private static Set<NodeName> nodes(int count) {
-        return IntStream.range(0, count).mapToObj(HealthCheckAssignmentTest::node).collect(Collectors.toSet());
+        return IntStream.range(0, count)
+                .mapToObj(HealthCheckAssignmentTest::node)
+                .collect(Collectors.toSet());
     }
 
     private static HealthCheckAssignment of(NodeName self, Set<NodeName> all, int observers) {
@@ -149,7 +151,8 @@ class HealthCheckAssignmentTest {
             boolean observed = duties.observers(backend.id()).contains(node(0));
             assertThat(duties.observes(backend.id())).isEqualTo(observed);
             assertThat(duties.seldom(backend.id()).isEmpty()).isEqualTo(observed);
-            assertThat(HealthCheckAssignment.ALL.observes(node(7), backend.id())).isTrue();
+            assertThat(HealthCheckAssignment.ALL.observes(node(7), backend.id()))
+                    .isTrue();
         });
     }
 

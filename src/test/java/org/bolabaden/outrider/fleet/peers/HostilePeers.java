@@ -28,7 +28,8 @@ public final class HostilePeers {
                         .by(new JsonGrammar()),
                 Target.refusing("peers-file", IOException.class, input -> {
                             Files.write(PeerReportsFile.in(directory).path(), input);
-                            return Reading.of(!PeerReportsFile.in(directory).read().isEmpty());
+                            return Reading.of(
+                                    !PeerReportsFile.in(directory).read().isEmpty());
                         })
                         .by(new JsonGrammar()));
     }

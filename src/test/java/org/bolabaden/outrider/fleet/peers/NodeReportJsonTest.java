@@ -83,7 +83,9 @@ class NodeReportJsonTest {
                 """));
 
         assertThat(view.notUp()).isEmpty();
-        assertThat(view.receivers()).flatExtracting(AlertDeliveryReport::delivered).isEmpty();
+        assertThat(view.receivers())
+                .flatExtracting(AlertDeliveryReport::delivered)
+                .isEmpty();
         assertThat(view.registry()).isEqualTo("abc");
     }
 

@@ -196,7 +196,8 @@ class PeerDisagreementsTest {
         for (int i = 0; i < 3; i++) {
             silent = silent.failed(TWO, "no answer", now);
         }
-        PeerDisagreements.Step step = discord.look(one(ALL_UP), List.of(SITE, SHOP), silent, HealthCheckAssignment.ALL, now);
+        PeerDisagreements.Step step =
+                discord.look(one(ALL_UP), List.of(SITE, SHOP), silent, HealthCheckAssignment.ALL, now);
 
         assertThat(step.next().open()).isEmpty();
         assertThat(step.events()).singleElement().satisfies(event -> {

@@ -33,7 +33,8 @@ class BindablePortsTest {
 
     @Test
     void aProgramThatStartsAfterOutriderKeepsItsPort() {
-        PublishedPortService db = new PublishedPortService(ServicesYamlSection.TCP, "db", port, 15432, Optional.empty());
+        PublishedPortService db =
+                new PublishedPortService(ServicesYamlSection.TCP, "db", port, 15432, Optional.empty());
         SavedContainersFile saved = new SavedContainersFile(Map.of(Offers.OTHER, List.of(db)), Set.of());
 
         assertThat(free(new BindablePorts(saved), false)).isEmpty();

@@ -26,8 +26,8 @@ import org.bolabaden.outrider.fleet.gone.GoneServicesFile;
 import org.bolabaden.outrider.fleet.routing.names.RequestedHostPort;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
-import org.bolabaden.outrider.fleet.routing.saved.ServicesExpectedAfterRestore;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
+import org.bolabaden.outrider.fleet.routing.saved.ServicesExpectedAfterRestore;
 import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -296,7 +296,8 @@ class GoneServicesTest {
 
         ServicesExpectedAfterRestore.keepWanted(restored, state, _ -> {}, now);
 
-        assertThat(new RoutingStateStore(state, _ -> {}).last().gone().of(restored)).isEmpty();
+        assertThat(new RoutingStateStore(state, _ -> {}).last().gone().of(restored))
+                .isEmpty();
     }
 
     private void assertWantedAfterARestore(Label label, Path state) throws Exception {

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.fleet.discovery.advertised.HostNameClaimAge;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.HostNameClaimAge;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
@@ -61,7 +61,8 @@ class LostStateTest {
     }
 
     private static PublishedPortService db(String project, Instant since) {
-        return new PublishedPortService(ServicesYamlSection.TCP, "db", 5432, 15432, Optional.empty(), Optional.of(project), since);
+        return new PublishedPortService(
+                ServicesYamlSection.TCP, "db", 5432, 15432, Optional.empty(), Optional.of(project), since);
     }
 
     @ParameterizedTest
@@ -129,7 +130,8 @@ class LostStateTest {
     void aNodeWithStateIgnoresWhatPeersRemember() throws Exception {
         DecidingNode node1 = new DecidingNode(HERE, directory, AN_HOUR_AGO).runs(db("shop", NOW));
         ClaimAgeReport told = new ClaimAgeReport(
-                Optional.empty(), List.of(new HostNameClaimAge(HERE, db("shop", NOW).key(), YESTERDAY)));
+                Optional.empty(),
+                List.of(new HostNameClaimAge(HERE, db("shop", NOW).key(), YESTERDAY)));
 
         RoutingDecision decided = node1.restarted(node1.decides(NOW), NOW)
                 .besideEarlierRelease()
@@ -141,7 +143,8 @@ class LostStateTest {
 
     @Test
     void aNodeWithoutStateTakesWhatAnEarlierReleaseRemembers() throws Exception {
-        ClaimAgeReport told = new ClaimAgeReport(Optional.empty(), List.of(new HostNameClaimAge(HERE, SITE.key(), YESTERDAY)));
+        ClaimAgeReport told =
+                new ClaimAgeReport(Optional.empty(), List.of(new HostNameClaimAge(HERE, SITE.key(), YESTERDAY)));
         DecidingNode node1 =
                 new DecidingNode(HERE, directory, NOW).besideEarlierRelease().runs(SITE);
 

@@ -67,7 +67,8 @@ class RanksTest {
         }
 
         void decide() {
-            PublishedPortService site = new PublishedPortService(ServicesYamlSection.HTTP, HOST, 0, 8080, Optional.empty());
+            PublishedPortService site =
+                    new PublishedPortService(ServicesYamlSection.HTTP, HOST, 0, 8080, Optional.empty());
             last = (runs && label == Label.OUTRIDER_HTTP ? node.runs(site) : node.runs())
                     .reads(Configs.api(
                             "[{name: websecure, address: ':443', proxyProtocol: {trustedIPs: [10.8.0.0/24]}}]",
@@ -98,7 +99,8 @@ class RanksTest {
 
         /** Returns the time in its report, by which the nodes of every release order the rivals. */
         Instant told() {
-            return FleetRouteClaims.of(name, last.report().offers(), last.report().containers())
+            return FleetRouteClaims.of(
+                            name, last.report().offers(), last.report().containers())
                     .all()
                     .getFirst()
                     .since();

@@ -72,10 +72,11 @@ class RequestedHostPortTableTest {
 
     @Test
     void labelsOfBothKindsAskOnEveryNodeAndTheLosersHaveTheirReasons() throws Exception {
-        PublishedPortService site =
-                new PublishedPortService(ServicesYamlSection.HTTP, "shop.example.org", 0, 8080, Optional.empty()).since(NOW);
-        PublishedPortService db =
-                new PublishedPortService(ServicesYamlSection.TCP, "db", 5432, 15432, Optional.empty(), Optional.of("blog"), NOW);
+        PublishedPortService site = new PublishedPortService(
+                        ServicesYamlSection.HTTP, "shop.example.org", 0, 8080, Optional.empty())
+                .since(NOW);
+        PublishedPortService db = new PublishedPortService(
+                ServicesYamlSection.TCP, "db", 5432, 15432, Optional.empty(), Optional.of("blog"), NOW);
         PublishedPortService older = new PublishedPortService(
                 ServicesYamlSection.TCP, "db", 5432, 15432, Optional.empty(), Optional.of("shop"), Instant.EPOCH);
         LocalRoutingReport node1 = new LocalRoutingReport(

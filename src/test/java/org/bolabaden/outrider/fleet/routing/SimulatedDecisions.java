@@ -33,8 +33,10 @@ public final class SimulatedDecisions {
     }
 
     /** Returns the containers that a node offers after one more list of Docker's. */
-    public static List<PublishedPortService> offered(List<PublishedPortService> last, LocalPublishedServices listed, Instant now) {
-        return LocalRouteClaims.containersAfter(last, listed.offers(), new StoppedContainerClaimRetention(Set.of(), now));
+    public static List<PublishedPortService> offered(
+            List<PublishedPortService> last, LocalPublishedServices listed, Instant now) {
+        return LocalRouteClaims.containersAfter(
+                last, listed.offers(), new StoppedContainerClaimRetention(Set.of(), now));
     }
 
     /** Returns the routes that have won their hosts, and the claims that have lost. */

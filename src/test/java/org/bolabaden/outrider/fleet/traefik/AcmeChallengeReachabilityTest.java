@@ -29,10 +29,15 @@ class AcmeChallengeReachabilityTest {
                         json("{name: web, address: ':80', " + web + "}"),
                         json("{name: websecure, address: ':443', " + secure + "}")),
                 new ApiConfigParser.Lists(
-                        Stream.of(internalRouters).map(AcmeChallengeReachabilityTest::json).toList(), List.of(), List.of()),
+                        Stream.of(internalRouters)
+                                .map(AcmeChallengeReachabilityTest::json)
+                                .toList(),
+                        List.of(),
+                        List.of()),
                 ApiConfigParser.Lists.EMPTY,
                 Optional.of(false));
-        return new AcmeChallengeReachability(NodeSettings.Traefik.DEFAULT, api.with(FileConfigParser.read("user.yaml", file)), false);
+        return new AcmeChallengeReachability(
+                NodeSettings.Traefik.DEFAULT, api.with(FileConfigParser.read("user.yaml", file)), false);
     }
 
     @ParameterizedTest

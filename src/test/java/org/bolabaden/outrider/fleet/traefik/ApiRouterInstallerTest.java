@@ -128,7 +128,8 @@ class ApiRouterInstallerTest {
             Address address = candidates(traefik.port("websecure")).direct().getFirst();
 
             assertThat(status(address, key)).isEqualTo(200);
-            assertThat(status(address, new ApiRouterCredentials(key.host(), key.htpasswd()))).isEqualTo(401);
+            assertThat(status(address, new ApiRouterCredentials(key.host(), key.htpasswd())))
+                    .isEqualTo(401);
             assertThat(status(new Address(address.entryPoint(), Optional.of(SECOND_ADDRESS)), key))
                     .isEqualTo(ApiRouterFile.NOT_LOCAL);
             assertThat(Files.readString(traefik.provided().resolve(ApiRouterFile.NAME)) + traefik.logged("debug") + key)
@@ -227,7 +228,8 @@ class ApiRouterInstallerTest {
         Files.writeString(directory.resolve("watcher.yaml"), "node: n1\ntraefik: {https_entrypoint: front}\n");
         NodeSettings settings = new ConfigurationDirectory(directory, Map.of()).settings();
         ApiEntryPointSelector entryPoints = new ApiEntryPointSelector(Duration.ZERO);
-        ApiRouterInstaller router = new ApiRouterInstaller(ApiRouterCredentials.random(), entryPoints, StartedFiles.WRITER);
+        ApiRouterInstaller router =
+                new ApiRouterInstaller(ApiRouterCredentials.random(), entryPoints, StartedFiles.WRITER);
 
         for (int tries = 0; tries < 6; tries++) {
             entryPoints.ignored();
@@ -278,7 +280,10 @@ class ApiRouterInstallerTest {
         Path rendered = Files.writeString(elsewhere.resolve("outrider.yaml"), "");
         Files.setPosixFilePermissions(rendered, PosixFilePermissions.fromString(mode));
 
-        new ApiRouterInstaller(ApiRouterCredentials.random(), new ApiEntryPointSelector(ApiRouterInstaller.PATIENCE), StartedFiles.WRITER)
+        new ApiRouterInstaller(
+                        ApiRouterCredentials.random(),
+                        new ApiEntryPointSelector(ApiRouterInstaller.PATIENCE),
+                        StartedFiles.WRITER)
                 .keep(rendered, NodeSettings.Traefik.DEFAULT, List.of(LOOPBACK));
 
         assertThat(mode(elsewhere)).isEqualTo(mode);

@@ -32,22 +32,24 @@ class AuxiliaryRouterFileTest {
     @ValueSource(strings = {"a[.]example[.]org", "^a[.]example[.]org", "a[.]example[.]org$", "^a|b$"})
     void aPatternOfHostsIsAnchored(String pattern) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> AuxiliaryRouter.http(":a", RULE + " || HostRegexp(`" + pattern + "`)", 1, "noop@internal"))
+                .isThrownBy(() ->
+                        AuxiliaryRouter.http(":a", RULE + " || HostRegexp(`" + pattern + "`)", 1, "noop@internal"))
                 .withMessageContaining("not anchored");
     }
 
     @Test
     void anEmptyListOfEntryPointsDoesNotMeanAll() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> AuxiliaryRouter.http(":a", RULE, 1, "noop@internal").at(List.of()));
+                .isThrownBy(() ->
+                        AuxiliaryRouter.http(":a", RULE, 1, "noop@internal").at(List.of()));
     }
 
     @Test
     void noElementHasANameThatALabelCouldHave() {
         assertThatIllegalArgumentException().isThrownBy(() -> AuxiliaryRouter.http("a", RULE, 1, "noop@internal"));
         assertThatIllegalArgumentException()
-                .isThrownBy(
-                        () -> new RouterYamlBuilder("").define(ConfigElementKind.HTTP_MIDDLEWARE, "strip-www", Map.of()));
+                .isThrownBy(() ->
+                        new RouterYamlBuilder("").define(ConfigElementKind.HTTP_MIDDLEWARE, "strip-www", Map.of()));
     }
 
     @Test

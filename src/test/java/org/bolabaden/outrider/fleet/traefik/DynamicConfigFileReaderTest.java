@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.traefik.UserTraefikConfiguration;
 import org.bolabaden.outrider.apply.traefik.UserDefinedRouter;
+import org.bolabaden.outrider.apply.traefik.UserTraefikConfiguration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
@@ -30,7 +30,8 @@ class DynamicConfigFileReaderTest {
                         List.of(new Template(
                                 "builtin:traefik-http", directory.resolve("ours.yaml"), List.of(), List.of())),
                         directory.resolve("state"));
-        return UserTraefikConfiguration.of(new TraefikSnapshot(files, api, Optional.empty()), NodeSettings.Traefik.DEFAULT);
+        return UserTraefikConfiguration.of(
+                new TraefikSnapshot(files, api, Optional.empty()), NodeSettings.Traefik.DEFAULT);
     }
 
     private void write(String name, String text) throws IOException {

@@ -115,7 +115,8 @@ class DrainTargetParserTest {
     @Test
     void theFirstPartOfAnAddressIsNoName() {
         Backend address = TestBackends.peer("site", "10.0.0.1", 80);
-        DrainTargetParser lookup = new DrainTargetParser(TestBackends.registry(TestBackends.service(address)), Optional.empty());
+        DrainTargetParser lookup =
+                new DrainTargetParser(TestBackends.registry(TestBackends.service(address)), Optional.empty());
 
         assertThat(lookup.find("10")).isInstanceOf(DrainTargetParser.Unknown.class);
         assertThat(lookup.find("10.0.0.1")).isEqualTo(found(new DrainTarget.OfNode(address.node())));

@@ -83,7 +83,8 @@ class OutlierDetectorTest {
         site.run(3, 10, (_, _) -> false);
 
         assertThat(site.everEjected()).isEmpty();
-        assertThat(failing.failing().values()).containsExactly(new SiteWideErrorRate(true, true, "20 of 20 requests failed"));
+        assertThat(failing.failing().values())
+                .containsExactly(new SiteWideErrorRate(true, true, "20 of 20 requests failed"));
         assertThat(site.report().failing()).isEmpty();
     }
 

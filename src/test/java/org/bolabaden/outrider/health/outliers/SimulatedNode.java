@@ -11,14 +11,14 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 import org.bolabaden.outrider.health.weights.PoolWeightAdjustments;
-import org.bolabaden.outrider.health.weights.WeightController;
 import org.bolabaden.outrider.health.weights.ReducedWeight;
+import org.bolabaden.outrider.health.weights.WeightController;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
 /** One node of {@link SimulatedCopies}: its copy with a queue, its proxies' counters, and the pool that reads them. All times are seconds. */

@@ -15,8 +15,8 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
-import org.bolabaden.outrider.health.weights.WeightController;
 import org.bolabaden.outrider.health.weights.ReducedWeight;
+import org.bolabaden.outrider.health.weights.WeightController;
 
 /** One site behind a proxy that deals requests by weight and in turn, with an {@link OutlierDetector} that looks once a second. */
 final class SimulatedSite {

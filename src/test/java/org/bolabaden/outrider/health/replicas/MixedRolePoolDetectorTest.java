@@ -117,6 +117,8 @@ class MixedRolePoolDetectorTest {
 
         assertThat(registry.services().values())
                 .allMatch(service -> RedisPoolHeuristics.askable(service).isEmpty());
-        assertThat(RedisPoolHeuristics.warnings(registry)).hasSize(warnings).allMatch(line -> line.contains("primary: "));
+        assertThat(RedisPoolHeuristics.warnings(registry))
+                .hasSize(warnings)
+                .allMatch(line -> line.contains("primary: "));
     }
 }

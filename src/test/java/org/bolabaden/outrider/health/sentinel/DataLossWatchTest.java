@@ -7,9 +7,9 @@ import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.SE
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.health.sentinel.decision.FailoverFixture;
 import org.bolabaden.outrider.health.sentinel.replies.PrimaryServerInfo;
 import org.bolabaden.outrider.health.sentinel.replies.ServerInfo;
-import org.bolabaden.outrider.health.sentinel.decision.FailoverFixture;
 import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.Test;
 

@@ -12,6 +12,7 @@ import org.bolabaden.outrider.fuzz.JsonGrammar;
 import org.bolabaden.outrider.fuzz.LinesGrammar;
 import org.bolabaden.outrider.fuzz.Reading;
 import org.bolabaden.outrider.fuzz.Target;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.health.sentinel.replies.AttachedReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.MasterView;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
@@ -20,7 +21,6 @@ import org.bolabaden.outrider.health.sentinel.replies.ReplicaInfo;
 import org.bolabaden.outrider.health.sentinel.replies.ReplyParser;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEventParser;
-import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelReadinessInfo;
 
 /** What sentinels publish and answer, what Redis servers answer to ROLE and INFO, and what is remembered of both. */

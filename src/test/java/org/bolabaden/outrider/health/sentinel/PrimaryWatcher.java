@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
+import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 
 /** Sees all that a stage puts into force for one service, and keeps what must never be. */
 final class PrimaryWatcher implements Consumer<Map<ServiceName, Primary>> {

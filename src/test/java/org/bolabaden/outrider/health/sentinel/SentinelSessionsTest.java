@@ -183,7 +183,9 @@ class SentinelSessionsTest {
                 HealthCheckTlsSettings.OFF,
                 Optional.empty());
         return new org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService(
-                FollowingStage.SERVICE, new PrimaryDetectionMethod.Sentinels(settings), FollowingStage.listed(fleet.redis()));
+                FollowingStage.SERVICE,
+                new PrimaryDetectionMethod.Sentinels(settings),
+                FollowingStage.listed(fleet.redis()));
     }
 
     @Test

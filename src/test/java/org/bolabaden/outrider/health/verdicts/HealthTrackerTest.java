@@ -86,7 +86,8 @@ class HealthTrackerTest {
     void theSummaryIsMadeAgainOnlyAfterAChange() {
         Registry registry = TestBackends.registry(TestBackends.service(BACKEND));
         board.replace(List.of(BACKEND));
-        assertThat(board.summary(registry)).isEqualTo(new BackendStatusSummary(1, Map.of(BACKEND.id(), Status.UNVERIFIED)));
+        assertThat(board.summary(registry))
+                .isEqualTo(new BackendStatusSummary(1, Map.of(BACKEND.id(), Status.UNVERIFIED)));
 
         board.adopt(SERVING);
         assertThat(board.summary(registry).notUp()).isEmpty();

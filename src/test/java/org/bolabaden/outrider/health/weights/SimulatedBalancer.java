@@ -36,7 +36,8 @@ final class SimulatedBalancer {
         }
 
         PoolMember news(boolean local, boolean tellsWaiting) {
-            ResponseTimeMovingAverage now = new ResponseTimeMovingAverage(responses, 0, Math.ceilDiv(sum, Math.clamp(responses, 1, 512)));
+            ResponseTimeMovingAverage now =
+                    new ResponseTimeMovingAverage(responses, 0, Math.ceilDiv(sum, Math.clamp(responses, 1, 512)));
             ResponseTimes times = now.since(read, 0, 1);
             PoolMember news = new PoolMember(
                     id,

@@ -137,7 +137,11 @@ class WeightControllerTest {
     private static Map<BackendId, ReducedWeight> afterAMinute(WeightController.Rules rules, PoolMember... eachSecond) {
         WeightController controller = new WeightController();
         return Stream.generate(() -> controller.step(
-                        List.of(eachSecond), rules, LocalQueueingEvidence.UNWATCHED, Duration.ofSeconds(1), Duration.ZERO))
+                        List.of(eachSecond),
+                        rules,
+                        LocalQueueingEvidence.UNWATCHED,
+                        Duration.ofSeconds(1),
+                        Duration.ZERO))
                 .limit(60)
                 .toList()
                 .getLast()

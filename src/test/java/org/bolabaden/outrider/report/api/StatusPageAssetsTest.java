@@ -27,7 +27,8 @@ class StatusPageAssetsTest {
     @Test
     void everyFileOfThePageIsServedWithItsTypeAndATagOfItsContent() throws IOException {
         for (Path source : sources()) {
-            StatusPageAssets.PageFile file = files.of(source.getFileName().toString()).orElseThrow();
+            StatusPageAssets.PageFile file =
+                    files.of(source.getFileName().toString()).orElseThrow();
 
             assertThat(file.content()).isEqualTo(Files.readString(source));
             assertThat(file.type()).matches("(text/(html|css|javascript)|image/svg\\+xml);charset=UTF-8");

@@ -29,12 +29,12 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
-import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.probe.ProbeSettings;
 import org.bolabaden.outrider.health.probe.ProbeResultDetails;
+import org.bolabaden.outrider.health.probe.ProbeSettings;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.report.frontdoor.ProxyCertificateMonitor.HttpsName;
 import org.bolabaden.outrider.report.frontdoor.TlsHandshakeProber.Target;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
@@ -67,7 +67,8 @@ class ProxyCertificateMonitorTest {
     private final List<DiscoveredBackend> watched = new ArrayList<>();
     private final Set<BackendId> rechecked = ConcurrentHashMap.newKeySet();
     private final Map<BackendId, ProbeResult> lastChecks = new ConcurrentHashMap<>();
-    private final ProxyCertificateInventory edge = new ProxyCertificateInventory(new NoFleet(), _ -> {}, InstantSource.system());
+    private final ProxyCertificateInventory edge =
+            new ProxyCertificateInventory(new NoFleet(), _ -> {}, InstantSource.system());
     private final ProbeEngine engine = ProbeEngine.start(
             new ProbeSettings(
                     8, "outrider/test", () -> null, _ -> true, new NodeName("alder"), AllowedAddressPolicy.ANY),

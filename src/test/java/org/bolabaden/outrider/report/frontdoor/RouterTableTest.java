@@ -22,7 +22,8 @@ class RouterTableTest {
     private static Fate fateIn(String yaml) {
         TraefikConfig config = FileConfigParser.read("routers.yaml", yaml);
         return new RouterTable(config.http().routers().values(), config)
-                .fate(new ServedHostName("shop.example.org", "shop.example.org", "/", true, Set.of("web", "websecure")));
+                .fate(new ServedHostName(
+                        "shop.example.org", "shop.example.org", "/", true, Set.of("web", "websecure")));
     }
 
     @Test

@@ -63,7 +63,8 @@ class NotificationTrackerTest {
         assertThat(message.items())
                 .extracting(MessageLine::kind)
                 .containsExactly(MessageLine.Kind.FORGOTTEN, MessageLine.Kind.FORGOTTEN);
-        assertThat(MessageText.lines(message)).contains("– web: route lost alert closed without recovery after 70 s: it is not back");
+        assertThat(MessageText.lines(message))
+                .contains("– web: route lost alert closed without recovery after 70 s: it is not back");
         assertThat(heard.digest().due(heard.now())).isEmpty();
     }
 

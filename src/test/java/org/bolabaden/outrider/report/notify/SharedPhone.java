@@ -76,7 +76,8 @@ final class SharedPhone {
                     .filter(peer -> peer != this && peer.runs && peer.shares && shares)
                     .collect(Collectors.toMap(
                             peer -> peer.name,
-                            peer -> new AlertDeliveryReport("phone", peer.turn.ticket(), peer.tracker.delivered(now()))));
+                            peer -> new AlertDeliveryReport(
+                                    "phone", peer.turn.ticket(), peer.tracker.delivered(now()))));
         }
 
         private void work() {

@@ -288,7 +288,9 @@ class VerdictMessagesTest {
         lasts(20, wiki(false));
         lasts(20, verdict(VerdictInput.Contact.ANSWERS, List.of()));
 
-        assertThat(titles()).containsExactly("wiki is down", "wiki is removed or in maintenance (not recovered); alert closed after 20 s");
+        assertThat(titles())
+                .containsExactly(
+                        "wiki is down", "wiki is removed or in maintenance (not recovered); alert closed after 20 s");
     }
 
     @Test

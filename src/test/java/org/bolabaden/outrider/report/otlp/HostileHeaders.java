@@ -23,7 +23,9 @@ public final class HostileHeaders {
         return List.of(Target.answering("otlp-headers", input -> {
                     Files.write(file, input);
                     List<Event> events = new ArrayList<>();
-                    boolean any = !new CollectorRequestHeaders(file, events::add).read().isEmpty();
+                    boolean any = !new CollectorRequestHeaders(file, events::add)
+                            .read()
+                            .isEmpty();
                     return Reading.of(any).telling(Output.by(events));
                 })
                 .keepingSecret());

@@ -95,7 +95,8 @@ class PendingHealthChangeTracesTest {
 
         assertThat(traces.unplanned()).isEmpty();
         assertThat(traces.unproven()).hasSize(PendingHealthChangeTraces.MAX);
-        assertThat(traces.unproven().getLast().about()).isEqualTo(about("a:" + (3 * PendingHealthChangeTraces.MAX - 1)));
+        assertThat(traces.unproven().getLast().about())
+                .isEqualTo(about("a:" + (3 * PendingHealthChangeTraces.MAX - 1)));
     }
 
     @Property
@@ -106,7 +107,8 @@ class PendingHealthChangeTracesTest {
         for (int now = 0; now < steps.size(); now++) {
             PendingHealthChangeTraces.Step step =
                     switch (steps.get(now)) {
-                        case 0 -> new PendingHealthChangeTraces.Step(traces.judged(trace("a:" + judged++, now)), List.of());
+                        case 0 ->
+                            new PendingHealthChangeTraces.Step(traces.judged(trace("a:" + judged++, now)), List.of());
                         case 1 -> traces.planned(now, at(now), at(now));
                         default -> traces.proven(now, at(now));
                     };

@@ -21,7 +21,8 @@ class StaleDnsRecordAdviceTest {
     @Test
     void theDeadNodesAddressIsNamedUntilItIsOut() {
         assertThat(direct.inAnswers(shop("198.51.100.1", "198.51.100.2")))
-                .isEqualTo("DNS still sends clients to that node: take 198.51.100.2 out of the records of shop.example.org.");
+                .isEqualTo(
+                        "DNS still sends clients to that node: take 198.51.100.2 out of the records of shop.example.org.");
         assertThat(direct.inAnswers(shop("198.51.100.1"))).isEmpty();
         assertThat(direct.inZone(Map.of())).isEmpty();
     }

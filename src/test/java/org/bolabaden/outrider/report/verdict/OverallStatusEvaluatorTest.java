@@ -249,8 +249,8 @@ class OverallStatusEvaluatorTest {
     @ParameterizedTest
     @CsvSource({"500,false", "404,true", "503,true"})
     void aSuccessorThatKeepsAnsweringWithItsOwnErrorIsNoLongerUpdating(int status, boolean excused) {
-        RedeployGraceTimers updates =
-                RedeployGraceTimers.NONE.hearing(Map.of("site", new ContainerUpdateAnnouncement(ContainerUpdatePhase.STARTED, 1)), NOW);
+        RedeployGraceTimers updates = RedeployGraceTimers.NONE.hearing(
+                Map.of("site", new ContainerUpdateAnnouncement(ContainerUpdatePhase.STARTED, 1)), NOW);
         Verdict verdict = Verdict.of(
                 state(PLAN, RouteEvidence.of("site", "site", Result.FAILED, RouteEvidence.answeredWith(status))),
                 Set.of("site"));

@@ -14,9 +14,9 @@ import org.bolabaden.outrider.report.verdict.VerdictInput.Contact;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -113,7 +113,8 @@ class VerdictTest {
     void aCertificateThatIsOnItsWayDoesNotHideTheFaultOfItsContainer() {
         RequestPathStepFault ordering = new RequestPathStepFault(
                 RequestPathStep.CERTIFICATE, RequestPathStepFault.AWAITED, "no certificate yet", "", "wait", false);
-        VerdictInput.OfName awaited = new VerdictInput.OfName(new SiteRequestPathFault("www", ordering), "a", List.of("www"));
+        VerdictInput.OfName awaited =
+                new VerdictInput.OfName(new SiteRequestPathFault("www", ordering), "a", List.of("www"));
 
         Verdict verdict = of(
                 List.of(awaited, fails("www", RequestPathStep.CONTAINER, false, "www")), site("www", untrusted("b")));

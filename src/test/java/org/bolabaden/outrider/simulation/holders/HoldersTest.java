@@ -503,8 +503,8 @@ class HoldersTest {
         DatabaseHost restored = node(1);
         FleetRouteClaims claims = FleetRouteClaims.of(
                 restored.name, Optional.empty(), restored.decided().report().containers());
-        MissingServiceNotice awaited =
-                MissingServiceNotice.notRestored(StoredRouteClaimKey.of(claims.all().getFirst()), fleet.now);
+        MissingServiceNotice awaited = MissingServiceNotice.notRestored(
+                StoredRouteClaimKey.of(claims.all().getFirst()), fleet.now);
         fleet.down(shop);
         restored.saved = new SavedRouting(
                 SavedRouting.NONE.routes(),

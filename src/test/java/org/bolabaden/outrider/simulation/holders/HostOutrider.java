@@ -32,11 +32,11 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
-import org.bolabaden.outrider.fleet.holder.RouteHolderRecord;
 import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
-import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
-import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
 import org.bolabaden.outrider.fleet.holder.PeerElectionReports;
+import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
+import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
+import org.bolabaden.outrider.fleet.holder.RouteHolderRecord;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
@@ -105,7 +105,8 @@ final class HostOutrider {
                 Set.of(),
                 one.names(),
                 one.turn()));
-        return new RouteHolderLedger(ledger.knowledge(), ledger.waits(), all, List.of(), ledger.ranks(), ledger.addresses());
+        return new RouteHolderLedger(
+                ledger.knowledge(), ledger.waits(), all, List.of(), ledger.ranks(), ledger.addresses());
     }
 
     static SavedRouting withHolders(SavedRouting saved, RouteHolderLedger holders) {
@@ -204,7 +205,8 @@ final class HostOutrider {
                         new FleetRoutingInput.OwnNode(
                                 Optional.empty(), docker, Set.of(5432, 5433, 9187), "", true, OptionalInt.empty()),
                         peers(),
-                        new FleetRoutingInput.LinkFacts(HopProbeSnapshot.NOTHING, NodeLinkReport.WHOLE, Map.copyOf(dead)),
+                        new FleetRoutingInput.LinkFacts(
+                                HopProbeSnapshot.NOTHING, NodeLinkReport.WHOLE, Map.copyOf(dead)),
                         PassthroughObservedState.NONE,
                         host.drains(),
                         host.now(),
@@ -223,7 +225,13 @@ final class HostOutrider {
         }
         host.apply(Planner.plan(
                         0,
-                        PlanInput.judged(registry(), LoadBalancingSettings.DEFAULT, verdicts, Map.of(), host.drains(), host.now()))
+                        PlanInput.judged(
+                                registry(),
+                                LoadBalancingSettings.DEFAULT,
+                                verdicts,
+                                Map.of(),
+                                host.drains(),
+                                host.now()))
                 .plan());
     }
 

@@ -16,10 +16,10 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.verdicts.RelaxedIntervalPolicy;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.OnDemandChecks;
 import org.bolabaden.outrider.health.verdicts.ReachabilityCheck;
+import org.bolabaden.outrider.health.verdicts.RelaxedIntervalPolicy;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 
 /** Stands in for the probe engine: it makes the health checks that the real tracker asks for. */

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -64,7 +64,11 @@ final class SimulatedPool {
                 .toList();
         backends.forEach(backend -> servers.put(backend.id(), new PoolServer(backend)));
         Service site = Service.ofContainers(
-                backends.getFirst().id().service(), ServicesYamlSection.HTTP, OptionalInt.empty(), backends, ReplicaMode.UNSAID);
+                backends.getFirst().id().service(),
+                ServicesYamlSection.HTTP,
+                OptionalInt.empty(),
+                backends,
+                ReplicaMode.UNSAID);
         Configuration running = new Configuration(settings, TestBackends.registry(site), clock.instant());
         proxy = new PoolProxy(clock, servers);
         probes = new PoolProbes(clock, servers, running, this::replan);

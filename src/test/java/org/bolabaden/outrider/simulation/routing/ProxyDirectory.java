@@ -31,7 +31,8 @@ record ProxyDirectory(Optional<PassthroughRouters> passed, TraefikConfig passedF
     record Rendered(TraefikConfig traefik, HopModel hop, List<Endpoint> ready, List<Instance> seen) {}
 
     ProxyDirectory with(Optional<PassthroughRouters> routers) {
-        TraefikConfig read = routers.map(file -> FileConfigParser.read(file.file().fileName(), file.text()))
+        TraefikConfig read = routers.map(
+                        file -> FileConfigParser.read(file.file().fileName(), file.text()))
                 .orElse(TraefikConfig.EMPTY);
         return new ProxyDirectory(routers, read, rendered);
     }

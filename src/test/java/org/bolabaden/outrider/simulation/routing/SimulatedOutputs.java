@@ -19,9 +19,9 @@ import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
 import org.bolabaden.outrider.fleet.routing.CopyHealthSource;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
+import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouterFile;
 import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouters;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
-import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouterFile;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -114,7 +114,8 @@ final class SimulatedOutputs {
         PlannedRouting planned = decided.routing().planned();
         Optional<PassthroughRouters> passed = planned.files()
                 .routers()
-                .getOrDefault(AuxiliaryRouterFile.PASSED, machine.written.passed().map(AuxiliaryRouters.class::cast))
+                .getOrDefault(
+                        AuxiliaryRouterFile.PASSED, machine.written.passed().map(AuxiliaryRouters.class::cast))
                 .map(PassthroughRouters.class::cast);
         if (!passed.equals(machine.written.passed())) {
             machine.written = machine.written.with(passed);

@@ -27,10 +27,10 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
-import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
 import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
-import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
+import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
 import org.bolabaden.outrider.fleet.holder.PeerElectionReports;
+import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
@@ -91,7 +91,8 @@ final class SimulatedSources {
                 new FleetRoutingInput.OwnNode(traefik, docker, Set.of(Image.PORT), "", true, OptionalInt.empty()),
                 peers(),
                 new FleetRoutingInput.LinkFacts(machine.state.hops, NodeLinkReport.WHOLE, dead),
-                new PassthroughObservedState(machine.state.leases, loaded, purging, ports, Set.of(), Set.of(), List.of()),
+                new PassthroughObservedState(
+                        machine.state.leases, loaded, purging, ports, Set.of(), Set.of(), List.of()),
                 heard.values().stream()
                         .map(report -> report.drains().drains())
                         .reduce(machine.state.drains, Drains::and),
@@ -136,7 +137,8 @@ final class SimulatedSources {
         List<HostClaimPrecedence> ended = told.ranks().stream()
                 .map(rank -> new HostClaimPrecedence(rank.claim(), Integer.MAX_VALUE, Instant.EPOCH, true))
                 .toList();
-        return new RouteHolderElectionReport(told.holders(), ended, told.addresses(), told.states(), told.notes(), told.unsure());
+        return new RouteHolderElectionReport(
+                told.holders(), ended, told.addresses(), told.states(), told.notes(), told.unsure());
     }
 
     /** Returns the containers that ran at the last reading of Traefik. */
@@ -240,7 +242,8 @@ final class SimulatedSources {
             } else {
                 trusting.add(new PassthroughPortProber.Port(edge, HTTPS));
                 results.put(
-                        new NodeEntryPoint(peer.name, EntryPointScheme.HTTPS), new HopProbeResult(edge, true, true, true));
+                        new NodeEntryPoint(peer.name, EntryPointScheme.HTTPS),
+                        new HopProbeResult(edge, true, true, true));
             }
         }
         dead = nextDead;

@@ -15,7 +15,8 @@ class NotifySocketSettingsTest {
 
     @Test
     void withoutASocketNobodyAsks() {
-        assertThat(NotifySocketSettings.in(Map.of("WATCHDOG_USEC", "30000000"), 7)).isEmpty();
+        assertThat(NotifySocketSettings.in(Map.of("WATCHDOG_USEC", "30000000"), 7))
+                .isEmpty();
     }
 
     @Test

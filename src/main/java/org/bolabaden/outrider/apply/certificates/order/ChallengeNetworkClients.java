@@ -17,7 +17,10 @@ import org.bolabaden.outrider.support.http.VertxHttpClient;
  * @param environment the variables, which may hold that provider's token
  */
 record ChallengeNetworkClients(
-        Http01TokenFetcher fetcher, TxtPropagationWait propagation, VertxHttpClient web, Map<String, String> environment) {
+        Http01TokenFetcher fetcher,
+        TxtPropagationWait propagation,
+        VertxHttpClient web,
+        Map<String, String> environment) {
     private static final Duration DEADLINE = Duration.ofSeconds(15);
     private static final int LONGEST_ANSWER = 1024 * 1024;
 

@@ -12,8 +12,8 @@ import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.traefik.AcmeOrderChallengeRouters;
 import org.bolabaden.outrider.fleet.traefik.AcmeChallengeReachability;
+import org.bolabaden.outrider.fleet.traefik.AcmeOrderChallengeRouters;
 import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouterFile;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -44,7 +44,10 @@ final class ChallengeRoute implements AutoCloseable {
      * @param validating whether a node has asked to go round the middlewares of the HTTP entry point now
      */
     void keep(
-            Configuration running, AcmeChallengeReachability path, SortedMap<String, String> thumbprintsByName, boolean validating)
+            Configuration running,
+            AcmeChallengeReachability path,
+            SortedMap<String, String> thumbprintsByName,
+            boolean validating)
             throws InterruptedException {
         NodeSettings settings = running.settings();
         Optional<Endpoint> at = CertificateSettings.challengeListener(settings);

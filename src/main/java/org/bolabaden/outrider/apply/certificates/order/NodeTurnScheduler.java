@@ -44,7 +44,8 @@ final class NodeTurnScheduler {
      */
     EarliestOrderTime turn(Instant noticed) {
         EarliestOrderTime from = new EarliestOrderTime(noticed, "a certificate request is due")
-                .orLater(new EarliestOrderTime(own.historyOf(names).lastIssued().orElse(noticed), "a certificate request is due"))
+                .orLater(new EarliestOrderTime(
+                        own.historyOf(names).lastIssued().orElse(noticed), "a certificate request is due"))
                 .orLater(OrderRateLimits.earliest(names, own, input.heldFor(names), OrderRateLimits.Occasion.DUE));
         if (input.peerHasBetter(names, now)) {
             from = new EarliestOrderTime(

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.apply.certificates.FleetCertificates;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeClient;
-import org.bolabaden.outrider.apply.certificates.order.acme.AcmeServerClock;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeKeyPairs;
+import org.bolabaden.outrider.apply.certificates.order.acme.AcmeServerClock;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalInfoPoller;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
@@ -63,8 +63,8 @@ final class OrderCoordinator {
                 files.account(),
                 settings.externalAccount());
         this.watch = new RenewalInfoPoller(authority, clock);
-        this.book = new OrderPlanner(files.read(
-                NodeOrderReport.empty(node, settings.directory().toString(), AcmeKeyPairs.thumbprint(authority.account()))));
+        this.book = new OrderPlanner(files.read(NodeOrderReport.empty(
+                node, settings.directory().toString(), AcmeKeyPairs.thumbprint(authority.account()))));
     }
 
     boolean isFor(CertificateSettings other) {

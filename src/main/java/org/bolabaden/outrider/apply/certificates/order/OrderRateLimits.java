@@ -90,12 +90,14 @@ final class OrderRateLimits {
         return limits.stream().reduce(FREE, EarliestOrderTime::orLater);
     }
 
-    private static EarliestOrderTime backoff(FailedOrder failure, Optional<CertificateMetadata> held, Occasion occasion) {
+    private static EarliestOrderTime backoff(
+            FailedOrder failure, Optional<CertificateMetadata> held, Occasion occasion) {
         Instant at =
                 switch (occasion) {
                     case DUE -> OrderRetryPolicy.unchanged(failure, held);
                     case CHANGED ->
-                        TimeComparisons.least(OrderRetryPolicy.changed(failure), OrderRetryPolicy.unchanged(failure, held));
+                        TimeComparisons.least(
+                                OrderRetryPolicy.changed(failure), OrderRetryPolicy.unchanged(failure, held));
                     case FORCED -> failure.at();
                 };
         return new EarliestOrderTime(
@@ -120,7 +122,8 @@ final class OrderRateLimits {
      * Keeps the last certificate that the authority allows in reserve, for a forced order or a certificate that is
      * about to expire.
      */
-    private static EarliestOrderTime perSet(IssuanceHistory history, Optional<CertificateMetadata> held, boolean forced) {
+    private static EarliestOrderTime perSet(
+            IssuanceHistory history, Optional<CertificateMetadata> held, boolean forced) {
         Instant sparing = bucket(history.counted(), PER_SET - 1);
         Instant urgent =
                 forced ? Instant.EPOCH : held.map(RenewalTime::lastCall).orElse(sparing);

@@ -75,7 +75,8 @@ final class OrderRunner {
      *
      * @param path how a challenge gets through this node's Traefik
      */
-    Duration round(OrderCoordinator desk, NodeSettings settings, AcmeChallengeReachability path) throws InterruptedException {
+    Duration round(OrderCoordinator desk, NodeSettings settings, AcmeChallengeReachability path)
+            throws InterruptedException {
         if (awaitsPeers(settings.peers().interval())) {
             return SECOND;
         }
@@ -204,7 +205,10 @@ final class OrderRunner {
      * first, because it needs no DNS provider, which may be slow to fail. One that has failed its test goes last.
      */
     private boolean placeOne(
-            List<RequiredCertificate> claimed, OrderCoordinator desk, NodeSettings settings, AcmeChallengeReachability path)
+            List<RequiredCertificate> claimed,
+            OrderCoordinator desk,
+            NodeSettings settings,
+            AcmeChallengeReachability path)
             throws InterruptedException {
         Set<CertificateDomains> underWay = desk.book().underWay();
         Optional<RequiredCertificate> next = claimed.stream()

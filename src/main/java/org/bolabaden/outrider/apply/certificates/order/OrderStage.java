@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
 import org.bolabaden.outrider.apply.certificates.FleetCertificates;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeServerClock;
+import org.bolabaden.outrider.apply.certificates.order.wanted.HostNamesNeedingCertificates;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificates;
-import org.bolabaden.outrider.apply.certificates.order.wanted.HostNamesNeedingCertificates;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
@@ -27,12 +27,12 @@ import org.bolabaden.outrider.fleet.routing.names.RequestedHostPortTable;
 import org.bolabaden.outrider.fleet.traefik.AcmeChallengeReachability;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
-import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 
 /**
  * Orders the fleet's certificates while watcher.yaml has {@code certificates.email}; without it the stage is idle.

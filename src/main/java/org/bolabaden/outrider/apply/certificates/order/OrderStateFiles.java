@@ -12,8 +12,8 @@ import org.bolabaden.outrider.apply.certificates.order.acme.AcmeKeyPairs;
 import org.bolabaden.outrider.apply.dns.update.TxtRecordClient;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DurableDirectory;
-import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.files.MonitoredStateWriter;
+import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +77,8 @@ final class OrderStateFiles {
                     .orElse(empty);
         } catch (IOException damaged) {
             events.emit(Event.warn("state_unreadable")
-                    .reason(orders + " is damaged; this node recovers the history of certificate requests from its peers"));
+                    .reason(orders
+                            + " is damaged; this node recovers the history of certificate requests from its peers"));
             return empty;
         }
     }

@@ -90,7 +90,8 @@ record OrderStatusList(NodeOrderReport own, OrderPlannerInput input, Instant now
 
     private String stateAt(NodeOrderReport peer, CertificateDomains names) {
 
-        EarliestOrderTime limit = OrderRateLimits.earliest(names, own, input.heldFor(names), OrderRateLimits.Occasion.DUE);
+        EarliestOrderTime limit =
+                OrderRateLimits.earliest(names, own, input.heldFor(names), OrderRateLimits.Occasion.DUE);
         return peer.activity(names, now)
                 .orElse(peer.node() + " will request it" + (limit.at().isAfter(now) ? ", but " + limit.state() : ""));
     }

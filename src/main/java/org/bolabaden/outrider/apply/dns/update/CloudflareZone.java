@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.OwnerTag;
+import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.Cloudflare;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
@@ -42,7 +42,8 @@ final class CloudflareZone implements DnsZoneClient {
     private final Set<String> aliases = new HashSet<>();
     private Optional<String> found = Optional.empty();
 
-    CloudflareZone(Cloudflare settings, Map<String, String> environment, VertxHttpClient web, CloudflareRateLimiter budget) {
+    CloudflareZone(
+            Cloudflare settings, Map<String, String> environment, VertxHttpClient web, CloudflareRateLimiter budget) {
         this.settings = settings;
         this.environment = environment;
         this.web = web;
@@ -79,7 +80,8 @@ final class CloudflareZone implements DnsZoneClient {
         return CloudflareRateLimiter.shared((long) nodes * names * Math.ceilDiv(nodes, PER_PAGE));
     }
 
-    private List<JsonNode> pages(CloudflareCredentials secrets, String path) throws ZoneException, InterruptedException {
+    private List<JsonNode> pages(CloudflareCredentials secrets, String path)
+            throws ZoneException, InterruptedException {
         List<JsonNode> all = new ArrayList<>();
         for (int page = 1; page <= MAX_PAGES; page++) {
             JsonNode answer = call(secrets, HttpMethod.GET, path + "&per_page=" + PER_PAGE + "&page=" + page, "");
@@ -129,7 +131,7 @@ final class CloudflareZone implements DnsZoneClient {
                     "");
             throw ZoneException.because("Cloudflare: the zone created " + name + " instead of "
                     + record.key().name() + ", so the zone ID seems to be that of another domain."
-                            + " Outrider has removed the record; check "
+                    + " Outrider has removed the record; check "
                     + CloudflareCredentials.ZONE);
         }
     }
@@ -178,9 +180,9 @@ final class CloudflareZone implements DnsZoneClient {
                 return id;
             }
         }
-        throw ZoneException.because(
-                "Cloudflare: the token sees no zone " + String.join(" or ", candidates) + "; set "
-                        + CloudflareCredentials.ZONE + ", or use a token with the permissions Zone Read and DNS Edit for that zone");
+        throw ZoneException.because("Cloudflare: the token sees no zone " + String.join(" or ", candidates) + "; set "
+                + CloudflareCredentials.ZONE
+                + ", or use a token with the permissions Zone Read and DNS Edit for that zone");
     }
 
     /** Returns the possible names of the zone that contains this name, the longest first. */

@@ -21,7 +21,8 @@ public interface DnsZoneClient {
                         cloudflare,
                         environment,
                         web,
-                        new CloudflareRateLimiter(CloudflareRateLimiter.CLOUDFLARE_MAX, CloudflareRateLimiter.CLOUDFLARE_WINDOW));
+                        new CloudflareRateLimiter(
+                                CloudflareRateLimiter.CLOUDFLARE_MAX, CloudflareRateLimiter.CLOUDFLARE_WINDOW));
             case DnsSettings.Rfc2136 server ->
                 new Rfc2136Zone(server, (int) settings.ttl().toSeconds());
         };

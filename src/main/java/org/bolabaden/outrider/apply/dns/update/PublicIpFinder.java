@@ -37,7 +37,8 @@ record PublicIpFinder(VertxHttpClient web) {
         Function<RecordType, DesiredRecord> of =
                 switch (source) {
                     case AddressSource.Static written ->
-                        type -> known(first(written.addresses(), type), "dns.address has no address for record type " + type);
+                        type -> known(
+                                first(written.addresses(), type), "dns.address has no address for record type " + type);
                     case AddressSource.OfInterface one -> ofInterface(one);
                     case AddressSource.Echo echo -> ofEcho(echo);
                 };
@@ -68,7 +69,8 @@ record PublicIpFinder(VertxHttpClient web) {
                     .filter(address -> !address.isLinkLocalAddress() && !address.isMulticastAddress())
                     .filter(address -> source.privateToo() || PublicAddressClassifier.isPublic(address))
                     .toList();
-            String missing = source.name() + " has no " + (source.privateToo() ? "" : "public ") + "address for record type ";
+            String missing =
+                    source.name() + " has no " + (source.privateToo() ? "" : "public ") + "address for record type ";
             return type -> known(first(all, type), missing + type);
         } catch (SocketException unreadable) {
             return type -> new DesiredRecord.Unknown(source.name() + ": " + unreadable.getMessage() + expected + type);

@@ -22,7 +22,8 @@ public interface TxtRecordClient {
                                 cloudflare,
                                 environment,
                                 web,
-                                new CloudflareRateLimiter(CloudflareRateLimiter.CLOUDFLARE_MAX, CloudflareRateLimiter.CLOUDFLARE_WINDOW)),
+                                new CloudflareRateLimiter(
+                                        CloudflareRateLimiter.CLOUDFLARE_MAX, CloudflareRateLimiter.CLOUDFLARE_WINDOW)),
                         settings.domains());
             case DnsSettings.Rfc2136 server -> new Rfc2136TxtRecords(server);
         };

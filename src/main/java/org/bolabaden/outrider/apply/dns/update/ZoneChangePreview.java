@@ -39,7 +39,8 @@ public final class ZoneChangePreview {
         DnsZoneClient zone = DnsZoneClient.of(settings, environment, web);
         Map<RecordType, DesiredRecord> addresses = new PublicIpFinder(web).find(settings.address(), settings.types());
         Optional<String> edge = settings.withdrawal().edge().isPresent()
-                ? LocalProxyHealthCheck.fault(settings.withdrawal().edge().get(), deadEdge, LocalProxyHealthCheck.web(vertx))
+                ? LocalProxyHealthCheck.fault(
+                        settings.withdrawal().edge().get(), deadEdge, LocalProxyHealthCheck.web(vertx))
                 : Optional.empty();
         DesiredRecordsInput situation = new DesiredRecordsInput(drained, edge, Map.of(), Set.of());
         List<DnsStatus.OfSet> sets = ZoneReconciler.look(

@@ -23,7 +23,8 @@ public record HealthCheckConverter(ConvertedHealthCheckBuilder draft) {
      * Converts the health check lines of a haproxy.cfg section, and marks them as handled. The last check option wins,
      * and the section's own option or steps replace the {@code http-check} or {@code tcp-check} lines of its defaults.
      */
-    public static void take(ProxySection section, UnhandledLines lines, boolean http, ConvertedHealthCheckBuilder draft) {
+    public static void take(
+            ProxySection section, UnhandledLines lines, boolean http, ConvertedHealthCheckBuilder draft) {
         HealthCheckConverter check = new HealthCheckConverter(draft);
         Optional<Line> option = lines.takeLast(OPTION);
         List<Line> httpSteps = own(section, option, lines.take("http-check .+"));

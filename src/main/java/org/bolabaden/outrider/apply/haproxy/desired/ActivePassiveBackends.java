@@ -6,9 +6,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.ActiveReplicaChoice;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.FleetPlanExtension;
@@ -50,7 +50,8 @@ public final class ActivePassiveBackends {
         }
     }
 
-    private static SinglePrimaryBackends.Pool pool(ServiceName service, Stream<NodeName> nodes, ActiveReplicaChoice turn) {
+    private static SinglePrimaryBackends.Pool pool(
+            ServiceName service, Stream<NodeName> nodes, ActiveReplicaChoice turn) {
         return new SinglePrimaryBackends.Pool(
                 service,
                 nodes.collect(Collectors.toMap(NodeName::value, NodeName::value)),

@@ -49,8 +49,8 @@ public record ConfiguredServers(List<Line> servers, List<String> defaults, boole
         Map<String, List<String>> named = new HashMap<>();
         List<String> latest = List.of();
         int conditions = 0;
-        for (HandWrittenConfigSections.Section section :
-                HandWrittenConfigSections.split(AT_A_RELOAD.matcher(configuration).replaceAll("$1"))) {
+        for (HandWrittenConfigSections.Section section : HandWrittenConfigSections.split(
+                AT_A_RELOAD.matcher(configuration).replaceAll("$1"))) {
             List<String> head = ConfigLineTokenizer.of(section.lines().getFirst());
             String name = head.size() > 1 && !head.get(1).equals("from") ? head.get(1) : "";
             int from = head.indexOf("from");

@@ -257,7 +257,8 @@ public record DesiredState(List<Pool> pools) {
         }
 
         /** Adjusts the server's weight and address where the user's haproxy.cfg takes precedence. */
-        private Server asWritten(Server server, @Nullable Found found, HandWrittenBackendWeights written, boolean exclusive) {
+        private Server asWritten(
+                Server server, @Nullable Found found, HandWrittenBackendWeights written, boolean exclusive) {
             if (found == null) {
                 return server;
             }

@@ -67,8 +67,8 @@ public final class HealthCheckSuggestions {
                         && !ServerMapping.isOurs(server.ref().server())
                         && !asksTheSame(ours, server)
                         && service.primary().isEmpty()
-                ? Optional.of("to give Outrider the same health check, write into services.yaml: "
-                        + remedy(service, server))
+                ? Optional.of(
+                        "to give Outrider the same health check, write into services.yaml: " + remedy(service, server))
                 : Optional.empty();
     }
 

@@ -11,9 +11,9 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
@@ -83,7 +83,8 @@ final class PeerForwardingBackends {
         return present(
                 targets.stream()
                         .filter(target -> target.scheme() == variant.scheme())
-                        .map(target -> server(plan, name, target, NodeForwardingWeight.of(target.node(), plan, variant))),
+                        .map(target ->
+                                server(plan, name, target, NodeForwardingWeight.of(target.node(), plan, variant))),
                 actual);
     }
 

@@ -137,7 +137,8 @@ final class OccupiedPorts {
                         CauseKind.HELD_PORT,
                         held.getKey(),
                         held.getKey() + " is not served on this node",
-                        why(held.getValue()) + ", and Outrider does not take the port automatically when that program stops",
+                        why(held.getValue())
+                                + ", and Outrider does not take the port automatically when that program stops",
                         "Stop that program and run 'outrider render --force', or give the service another port.",
                         now))
                 .toList();

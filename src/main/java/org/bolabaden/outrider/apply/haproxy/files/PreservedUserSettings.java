@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.apply.render.check.PreviousOutput;
+import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.PreservedConfigModel;
 
@@ -52,8 +52,9 @@ final class PreservedUserSettings {
                 .map(text -> kept(sections(text, haproxy), haproxy))
                 // With no user settings to copy, use the standard ones only for a new file. Adding them to a file that
                 // an older release rendered would change how HAProxy runs.
-                .orElseGet(
-                        () -> kept(HandWrittenConfigSections.split(file.isPresent() || !haproxy.global() ? "" : standard), haproxy));
+                .orElseGet(() -> kept(
+                        HandWrittenConfigSections.split(file.isPresent() || !haproxy.global() ? "" : standard),
+                        haproxy));
     }
 
     private static boolean isSource(String text) {
@@ -121,7 +122,8 @@ final class PreservedUserSettings {
      * Adapts the user's {@code global} section to stand beside ours. A runtime socket at our address gets the rights
      * that we need. {@code daemon} is dropped, since the program that starts HAProxy decides that.
      */
-    private static HandWrittenConfigSections.Section adopted(HandWrittenConfigSections.Section global, HaproxyModel haproxy) {
+    private static HandWrittenConfigSections.Section adopted(
+            HandWrittenConfigSections.Section global, HaproxyModel haproxy) {
         List<String> lines = new ArrayList<>();
         for (String line : global.lines()) {
             boolean clashes = line.strip().equals("daemon")

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
-import org.bolabaden.outrider.apply.haproxy.cfg.SupportedHealthChecks;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.apply.haproxy.cfg.ServerCheckOptions;
+import org.bolabaden.outrider.apply.haproxy.cfg.SupportedHealthChecks;
 import org.bolabaden.outrider.apply.haproxy.cfg.UnhandledLines;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.BackendProtocol;
@@ -107,7 +107,9 @@ final class ConfiguredHealthCheck {
     boolean showsTlsPort(ServerState server) {
         return server.checkedWhereItServes()
                 && (checksTls
-                        || options(server).filter(ServerCheckOptions::checksWithTls).isPresent());
+                        || options(server)
+                                .filter(ServerCheckOptions::checksWithTls)
+                                .isPresent());
     }
 
     /** Returns how HAProxy speaks to the server. Whether its certificate is valid is left to HAProxy's check. */

@@ -65,7 +65,8 @@ record FollowedHaproxyServices(
                         .filter(ServerState::serving)
                         .map(ServerState::ref)
                         .forEach(leftOut::add);
-                new BackendToServiceConverter(name, servers, actual, entry, Optional.ofNullable(checks.get(backend)), schedule)
+                new BackendToServiceConverter(
+                                name, servers, actual, entry, Optional.ofNullable(checks.get(backend)), schedule)
                         .service()
                         .ifPresent(service -> all.put(name, service));
                 if (!all.containsKey(name) && waitsForResolver(servers)) {

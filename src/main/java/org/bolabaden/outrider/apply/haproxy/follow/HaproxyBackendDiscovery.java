@@ -18,8 +18,8 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.FaultCauseProvider;
 import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.cause.FaultCauseProvider;
 
 /** Adds the backends of a followed HAProxy to the user's configuration. While HAProxy is silent, its last services stay. Thread-safe. */
 public final class HaproxyBackendDiscovery implements FaultCauseProvider {

@@ -46,7 +46,8 @@ public final class HaproxyDiscoveryStage implements Stage, FaultCauseProvider {
      */
     public record Followers(Consumer<ActualState> services, Consumer<Map<BackendId, HaproxyServerReport>> reports) {}
 
-    public HaproxyDiscoveryStage(HaproxyBackendDiscovery source, HaproxyStage haproxy, Followers followers, EventSink events) {
+    public HaproxyDiscoveryStage(
+            HaproxyBackendDiscovery source, HaproxyStage haproxy, Followers followers, EventSink events) {
         this.source = source;
         this.haproxy = haproxy;
         this.followers = followers;

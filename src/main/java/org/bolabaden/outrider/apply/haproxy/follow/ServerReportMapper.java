@@ -2,8 +2,8 @@ package org.bolabaden.outrider.apply.haproxy.follow;
 
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
+import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Layer7CheckFailure;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
@@ -97,7 +97,8 @@ record ServerReportMapper(ActualState actual, HaproxyCheckTimings checks) {
     private static HaproxyServerReport.Question question(ServerState server, ProxyStats row) {
         if (row.failure()
                 .filter(failure -> failure.expectedRole()
-                        || (server.port() == RoleCheckRecognizer.VAULT_PORT && RoleCheckRecognizer.isOfVaultStandby(failure.code())))
+                        || (server.port() == RoleCheckRecognizer.VAULT_PORT
+                                && RoleCheckRecognizer.isOfVaultStandby(failure.code())))
                 .isPresent()) {
             return HaproxyServerReport.Question.ROLE;
         }

@@ -31,7 +31,8 @@ public final class ProxySectionNames {
      */
     public static SortedSet<String> defined(String configuration) {
         SortedSet<String> names = new TreeSet<>(ORDER);
-        for (HandWrittenConfigSections.Section section : HandWrittenConfigSections.split(unconditional(configuration))) {
+        for (HandWrittenConfigSections.Section section :
+                HandWrittenConfigSections.split(unconditional(configuration))) {
             boolean disabled = section.lines().stream()
                     .anyMatch(line -> DISABLED.matcher(line).matches());
             if (disabled && section.word().equals("defaults")) {
@@ -62,7 +63,8 @@ public final class ProxySectionNames {
             } else if (line.startsWith(".endif")) {
                 conditions--;
             } else if (conditions == 0
-                    && (line.startsWith("disabled") || HandWrittenConfigSections.begins(HandWrittenConfigSections.firstWord(line)))) {
+                    && (line.startsWith("disabled")
+                            || HandWrittenConfigSections.begins(HandWrittenConfigSections.firstWord(line)))) {
                 lines.add(line);
             }
         }

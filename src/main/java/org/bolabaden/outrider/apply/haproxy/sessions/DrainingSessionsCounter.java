@@ -33,7 +33,8 @@ public final class DrainingSessionsCounter {
         return left;
     }
 
-    private static RemainingSessions of(DrainTarget target, Registry registry, Map<BackendId, BackendSessionCounter.Busy> busy) {
+    private static RemainingSessions of(
+            DrainTarget target, Registry registry, Map<BackendId, BackendSessionCounter.Busy> busy) {
         List<BackendSessionCounter.Busy> servers = target.among(registry).stream()
                 .map(busy::get)
                 .filter(Objects::nonNull)

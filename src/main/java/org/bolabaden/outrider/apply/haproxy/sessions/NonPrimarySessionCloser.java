@@ -240,7 +240,8 @@ public final class NonPrimarySessionCloser implements SinglePrimaryListener, Sta
                         .backend(late.endpoint())
                         .reason(
                                 late.whole()
-                                        ? late.left() + " sessions are still open, despite repeated 'shutdown sessions' commands"
+                                        ? late.left()
+                                                + " sessions are still open, despite repeated 'shutdown sessions' commands"
                                         : "not every worker of HAProxy answers, so some sessions may be left")
                         .took(late.since()));
         }

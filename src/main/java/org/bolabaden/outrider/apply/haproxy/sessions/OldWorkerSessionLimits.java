@@ -64,8 +64,8 @@ final class OldWorkerSessionLimits {
                 cuts.add(new Cut(
                         worker.getKey(),
                         overdue,
-                        "their server has been removed or down for " + RemovedServerDrainTracker.LONGEST_DRAIN.toMinutes()
-                                + " minutes"));
+                        "their server has been removed or down for "
+                                + RemovedServerDrainTracker.LONGEST_DRAIN.toMinutes() + " minutes"));
             }
         }
         return cuts;

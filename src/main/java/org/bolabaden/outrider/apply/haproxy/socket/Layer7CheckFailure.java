@@ -12,7 +12,8 @@ import org.bolabaden.outrider.health.standby.RoleCheckRecognizer;
  * @param expectedAnything whether that step expected bytes or a pattern, which may stand for a role
  * @param vague true if the step is unknown, because HAProxy clears its text while the next check runs
  */
-public record Layer7CheckFailure(int code, boolean inScript, boolean expectedRole, boolean expectedAnything, boolean vague) {
+public record Layer7CheckFailure(
+        int code, boolean inScript, boolean expectedRole, boolean expectedAnything, boolean vague) {
     static Optional<Layer7CheckFailure> of(ResponseTableCursor row) {
         String status = row.text("check_status");
         if (!status.contains("L7") || status.contains("OK")) {

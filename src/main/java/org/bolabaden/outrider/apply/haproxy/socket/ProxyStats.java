@@ -63,7 +63,8 @@ public record ProxyStats(
     public static List<ProxyStats> parse(List<String> answer) throws UnreadableReplyException {
         List<ProxyStats> rows = new ArrayList<>();
         Map<String, String> printable = new HashMap<>();
-        ResponseTableCursor row = ResponseTableCursor.before(answer, ',', "pxname", "svname", "bck", "stot", "type", "status", "weight");
+        ResponseTableCursor row =
+                ResponseTableCursor.before(answer, ',', "pxname", "svname", "bck", "stot", "type", "status", "weight");
         // Most servers of a large registry have no traffic, and share one object for that.
         Map<TrafficTotals, TrafficTotals> totals = new HashMap<>();
         while (row.next()) {

@@ -61,7 +61,8 @@ public final class SocketAccessTracker {
             return;
         }
         // systemd removes the RuntimeDirectory of a HAProxy that has ended.
-        boolean ended = met && socket.file().filter(SocketFileDiagnostics::lacksDirectory).isPresent();
+        boolean ended = met
+                && socket.file().filter(SocketFileDiagnostics::lacksDirectory).isPresent();
         fault = !ended && why instanceof SocketMisconfiguration.Found found ? found.fault() : null;
     }
 

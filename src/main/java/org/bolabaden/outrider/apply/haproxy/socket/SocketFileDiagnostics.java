@@ -64,7 +64,7 @@ public record SocketFileDiagnostics(SocketKind kind, Path path) {
                 "Check that HAProxy runs, that " + kind.key()
                         + " in watcher.yaml" + (kind == SocketKind.RUNTIME ? " (or --haproxy)" : "")
                         + " is right, and that Outrider sees the same directory."
-                                + " If all that is right, the socket is not configured in HAProxy. "
+                        + " If all that is right, the socket is not configured in HAProxy. "
                         + kind.instruction(path.toString(), "mode 660", true));
     }
 

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
-import org.bolabaden.outrider.apply.haproxy.desired.ConfiguredServers;
 import org.bolabaden.outrider.apply.haproxy.desired.AuxiliaryBackendNames;
+import org.bolabaden.outrider.apply.haproxy.desired.ConfiguredServers;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
@@ -202,7 +202,8 @@ final class AddServerCommandBuilder {
             for (ServicePlan service : plan.services().values()) {
                 String own = mapping.backends().get(service.service().name());
                 if (own != null) {
-                    for (String name : List.of(own, AuxiliaryBackendNames.edge(own), AuxiliaryBackendNames.local(own))) {
+                    for (String name :
+                            List.of(own, AuxiliaryBackendNames.edge(own), AuxiliaryBackendNames.local(own))) {
                         service.servers().forEach(server -> put(name, server.backend(), mapping));
                     }
                     service.servers().stream()

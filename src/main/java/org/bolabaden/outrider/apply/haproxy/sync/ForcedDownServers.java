@@ -82,7 +82,8 @@ final class ForcedDownServers {
                 && HandWrittenServerCommands.returnsByHaproxy(server, now, checks::onlyConnect);
     }
 
-    private void follow(DesiredState.Server server, ServerState now, boolean exclusive, OutriderOverrideTracker changes) {
+    private void follow(
+            DesiredState.Server server, ServerState now, boolean exclusive, OutriderOverrideTracker changes) {
         ServerRef ref = server.ref();
         OutriderServerOverride change = changes.of(ref);
         boolean out = server.admin() == Admin.MAINT;

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.ActivePassiveBackends;
-import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
-import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
+import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
 import org.bolabaden.outrider.apply.haproxy.desired.PlanTranslator;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
@@ -329,8 +329,8 @@ final class HaproxyReconciler {
         List<Command> difference = ServerDiff.difference(desired, state, limits);
         List<Command> todo = new ArrayList<>(additions.completed(difference, plan, binding(), state, delivered));
         OrphanedOverrideCleanup.find(changed.handWritten(), plan, desired, binding())
-                .forEach((ref, change) ->
-                        state.server(ref).ifPresent(server -> todo.addAll(OrphanedOverrideCleanup.undo(change, server))));
+                .forEach((ref, change) -> state.server(ref)
+                        .ifPresent(server -> todo.addAll(OrphanedOverrideCleanup.undo(change, server))));
         todo.removeIf(holds::isFutile);
         Set<ServerRef> returned = operatorReturns.recent(desired, state, changed, now);
         todo.removeIf(command -> command instanceof Command.HealthDown && returned.contains(command.server()));

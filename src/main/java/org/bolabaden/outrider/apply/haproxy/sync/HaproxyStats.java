@@ -43,7 +43,8 @@ public record HaproxyStats(ActualState state, ServerMapping binding, long readAt
         }
         String own = binding.backends().get(backend.id().service());
         if (own != null && backend.local()) {
-            servers.add(new ServerRef(AuxiliaryBackendNames.local(own), backend.id().serverName()));
+            servers.add(
+                    new ServerRef(AuxiliaryBackendNames.local(own), backend.id().serverName()));
         }
         return TrafficTotals.sum(
                 rows(servers.stream().map(server -> state.serverStats().get(server))));

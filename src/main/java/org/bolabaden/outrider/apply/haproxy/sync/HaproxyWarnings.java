@@ -61,7 +61,8 @@ final class HaproxyWarnings {
         Map<ServerRef, DesiredState.Server> servers = desired.byRef();
         drifted.stream().limit(NAMED_DRIFTS).forEach(command -> {
             ServerRef server = command.server();
-            Event event = Event.warn("haproxy_drift").reason(server + " was changed outside Outrider; reverting the change");
+            Event event =
+                    Event.warn("haproxy_drift").reason(server + " was changed outside Outrider; reverting the change");
             events.emit(server.in(
                     changed(event, command, actual.server(server)),
                     Optional.ofNullable(servers.get(server)).map(DesiredState.Server::backend)));

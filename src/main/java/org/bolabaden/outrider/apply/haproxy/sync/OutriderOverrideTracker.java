@@ -11,10 +11,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
-import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.HandWrittenBackendWeights;
-import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.desired.RecognizableWeightScaler;
+import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -214,15 +214,17 @@ final class OutriderOverrideTracker {
                 .flatMap(pool -> Stream.concat(
                         pool.servers().stream().map(DesiredState.Server::ref), pool.unlisted().keySet().stream()))
                 .flatMap(ref -> actual.server(ref).stream())
-                .filter(now ->
-                        hasForeignWeight(now) && HandWrittenBackendWeights.fixesTheScale(now) && !actual.backup(now.ref()))
+                .filter(now -> hasForeignWeight(now)
+                        && HandWrittenBackendWeights.fixesTheScale(now)
+                        && !actual.backup(now.ref()))
                 .map(now -> now.ref().backend())
                 .collect(Collectors.toSet());
     }
 
     /** A script that has saved our mark, and sets it again later, means the full weight by it. */
     boolean hasOurWeight(ServerState server) {
-        return of(server.ref()).weight().equals(Optional.of(server.weight())) || RecognizableWeightScaler.isMarked(server);
+        return of(server.ref()).weight().equals(Optional.of(server.weight()))
+                || RecognizableWeightScaler.isMarked(server);
     }
 
     /** Records the server's present weight as ours. */

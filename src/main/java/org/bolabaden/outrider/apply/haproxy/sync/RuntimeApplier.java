@@ -162,7 +162,8 @@ public final class RuntimeApplier implements Stage {
     }
 
     public Optional<SocketMisconfiguration> socketFault() {
-        return access.fault().filter(fault -> withheld.isEmpty() || fault.type() != SocketMisconfiguration.Type.BELOW_ADMIN);
+        return access.fault()
+                .filter(fault -> withheld.isEmpty() || fault.type() != SocketMisconfiguration.Type.BELOW_ADMIN);
     }
 
     /** Makes the applier send no command, and say what it would have sent. Call it before the start. */

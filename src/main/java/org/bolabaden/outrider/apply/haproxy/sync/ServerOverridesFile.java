@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
-import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.files.MonitoredStateWriter;
+import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -63,8 +63,8 @@ final class ServerOverridesFile implements AutoCloseable {
     ServerOverridesFile(Path stateDirectory, EventSink events) {
         this.path = stateDirectory.resolve(NAME);
         this.events = events;
-        this.writer =
-                new MonitoredStateWriter(events, "a restart now would mistake Outrider's changes in HAProxy for an operator's");
+        this.writer = new MonitoredStateWriter(
+                events, "a restart now would mistake Outrider's changes in HAProxy for an operator's");
     }
 
     /** Returns the changes of the previous process; empty if there is no intact file. */

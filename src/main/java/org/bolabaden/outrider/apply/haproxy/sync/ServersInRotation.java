@@ -8,16 +8,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckSuggestions;
 import org.bolabaden.outrider.apply.haproxy.desired.AuxiliaryBackendNames;
+import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckSuggestions;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.plan.EffectiveBackends;
@@ -192,7 +192,8 @@ record ServersInRotation(
         // If our check asks for less than HAProxy's, the reason includes what to write into services.yaml.
         String advice = Optional.of(state)
                 .filter(down -> down.checkedDown() && !service.isFollowed())
-                .flatMap(down -> HealthCheckSuggestions.toSee(service, server.backend().check(), down, row))
+                .flatMap(down ->
+                        HealthCheckSuggestions.toSee(service, server.backend().check(), down, row))
                 .map(text -> "; " + text)
                 .orElse("");
         return out(state.stopping() ? "stopping" : "down", "HAProxy itself has taken " + ref + " out" + check + advice);

@@ -90,7 +90,8 @@ final class UntrackedOverrideDetector {
                 .collect(Collectors.groupingBy(server -> Map.entry(server.ref().backend(), found.backup(server.ref()))))
                 .values()
                 .stream()
-                .filter(pool -> pool.stream().anyMatch(server -> RecognizableWeightScaler.isMarked(server) || hadTheMark(server)))
+                .filter(pool -> pool.stream()
+                        .anyMatch(server -> RecognizableWeightScaler.isMarked(server) || hadTheMark(server)))
                 .flatMap(List::stream)
                 .filter(this::mayBeOurs)
                 .forEach(server -> {
@@ -121,7 +122,10 @@ final class UntrackedOverrideDetector {
     }
 
     private boolean hadTheMark(ServerState server) {
-        return changes.of(server.ref()).weight().filter(RecognizableWeightScaler::isMark).isPresent();
+        return changes.of(server.ref())
+                .weight()
+                .filter(RecognizableWeightScaler::isMark)
+                .isPresent();
     }
 
     private boolean mayBeOurs(ServerState now) {

@@ -87,7 +87,9 @@ public final class DryRunObserver {
         boolean removed = withheld.removed().containsKey(server);
         String why = (removed ? withheld.removed() : withheld.lowered()).get(server);
         if (why != null && !open.containsKey(server)) {
-            open.put(server, new DryRunObservationAccumulator(removed ? Finding.UNCONFIRMED : Finding.SLOW, server, why, at));
+            open.put(
+                    server,
+                    new DryRunObservationAccumulator(removed ? Finding.UNCONFIRMED : Finding.SLOW, server, why, at));
         }
     }
 

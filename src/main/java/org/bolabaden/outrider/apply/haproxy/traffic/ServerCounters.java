@@ -34,8 +34,8 @@ public record ServerCounters(
         HttpCounters responses,
         ResponseTimeMovingAverage time,
         ServerErrorStats faults) {
-    static final ServerCounters NONE =
-            new ServerCounters(0, 0, 0, 0, 0, 0, 0, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE);
+    static final ServerCounters NONE = new ServerCounters(
+            0, 0, 0, 0, 0, 0, 0, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE);
 
     /** The command that asks for the statistics of the servers (type 4) of all proxies. */
     static final String QUESTION = "show stat -1 4 -1";
@@ -66,7 +66,8 @@ public record ServerCounters(
                 weight(row),
                 http ? HttpCounters.of(row) : HttpCounters.NONE,
                 http
-                        ? new ResponseTimeMovingAverage(row.number("req_tot"), row.number("hrsp_4xx"), row.number("rtime"))
+                        ? new ResponseTimeMovingAverage(
+                                row.number("req_tot"), row.number("hrsp_4xx"), row.number("rtime"))
                         : ResponseTimeMovingAverage.NONE,
                 ServerErrorStats.of(row));
     }

@@ -88,9 +88,8 @@ final class IncludedTemplateFiles implements TemplateLocator {
     private static void requireInside(Path directory, Path file, String name) throws TemplateException {
         try {
             if (!file.toRealPath().startsWith(directory.toRealPath())) {
-                throw new TemplateException(
-                        "'" + name + "' cannot be included: " + file + " is a symlink that points outside "
-                                + directory);
+                throw new TemplateException("'" + name + "' cannot be included: " + file
+                        + " is a symlink that points outside " + directory);
             }
         } catch (IOException gone) {
             throw new TemplateException("'" + name + "' cannot be included: " + ErrorText.words(gone));

@@ -85,7 +85,8 @@ record LoopSection(
     }
 
     private static ResultNode round(SectionResolutionContext context, Element element) {
-        return RenderLimitTracker.now(context.execute(context.resolutionContext().createChild(element, null)));
+        return RenderLimitTracker.now(
+                context.execute(context.resolutionContext().createChild(element, null)));
     }
 
     private Iterator<?> elements(Object over) {

@@ -62,8 +62,8 @@ final class ParsedTemplate {
 
     private Engine engine(RenderLimits limits, Optional<ServiceFragmentCache> kept) {
         EngineBuilder builder = Engine.builder().addDefaults();
-        builder.addSectionHelper(
-                new RenderLimitedSectionFactory(new LoopSectionHelper.Factory(), context -> LoopSection.of(budget, kept, context)));
+        builder.addSectionHelper(new RenderLimitedSectionFactory(
+                new LoopSectionHelper.Factory(), context -> LoopSection.of(budget, kept, context)));
         builder.addSectionHelper(RenderLimitedSectionFactory.nested(new IncludeSyntax(files), budget));
         builder.addSectionHelper(RenderLimitedSectionFactory.nested(new EvalSectionHelper.Factory(), budget));
         builder.addLocator(files);

@@ -21,7 +21,8 @@ record RenderLimitedSectionFactory(SectionHelperFactory<?> syntax, Function<Sect
         return new RenderLimitedSectionFactory(section, context -> {
             SectionHelper helper = section.initialize(context);
             Origin origin = context.getOrigin();
-            return resolution -> RenderLimitTracker.stage(() -> budget.nested(origin, () -> helper.resolve(resolution)));
+            return resolution ->
+                    RenderLimitTracker.stage(() -> budget.nested(origin, () -> helper.resolve(resolution)));
         });
     }
 

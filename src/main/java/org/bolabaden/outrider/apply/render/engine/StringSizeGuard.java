@@ -37,7 +37,8 @@ record StringSizeGuard(ValueResolver methods, RenderLimits limits, RenderLimitTr
                     call.getName() + " needs more memory than there is, expected a text of at most " + limits.size());
         }
         CompletionStage<Object> result = methods.resolve(call);
-        budget.make(last.getOrigin(), String.valueOf(RenderLimitTracker.now(result)).length());
+        budget.make(
+                last.getOrigin(), String.valueOf(RenderLimitTracker.now(result)).length());
         return result;
     }
 }

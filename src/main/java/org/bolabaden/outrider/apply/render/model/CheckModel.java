@@ -59,6 +59,7 @@ public record CheckModel(
 
     // Unless its check names a status code, Traefik takes 200 to 399 for healthy.
     private static boolean areUsual(String status) {
-        return HttpStatusRanges.parse(status).ranges().stream().allMatch(range -> range.from() >= 200 && range.to() <= 399);
+        return HttpStatusRanges.parse(status).ranges().stream()
+                .allMatch(range -> range.from() >= 200 && range.to() <= 399);
     }
 }

@@ -14,7 +14,8 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 record ForwardingRouterEntryPoint(String entryPoint, boolean tls) {
 
     /** Finds the entry point for that scheme; empty if this node has none. Until Traefik was read, it has the usual name. */
-    static Optional<ForwardingRouterEntryPoint> of(EntryPointScheme scheme, EntryPoints here, NodeSettings.Traefik settings) {
+    static Optional<ForwardingRouterEntryPoint> of(
+            EntryPointScheme scheme, EntryPoints here, NodeSettings.Traefik settings) {
         boolean secure = scheme == EntryPointScheme.HTTPS;
         Optional<String> usual = here.isKnown() ? Optional.empty() : Optional.of(secure ? "websecure" : "web");
         // The settings come first: after a restart, the stored name may be one that Traefik no longer has.

@@ -29,7 +29,9 @@ public record HaproxyRoute(ServiceModel service, SiteModel.Claim claim) {
 
     private String path() {
         return HostPathRoute.isExact(claim.path())
-                ? "-m reg " + ProxyConfigQuoting.haproxy("^" + ProxyConfigQuoting.regex(HostPathRoute.stem(claim.path())) + "/+$")
+                ? "-m reg "
+                        + ProxyConfigQuoting.haproxy(
+                                "^" + ProxyConfigQuoting.regex(HostPathRoute.stem(claim.path())) + "/+$")
                 : "-m beg " + claim.path() + "/";
     }
 

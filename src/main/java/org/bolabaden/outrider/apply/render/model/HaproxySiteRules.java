@@ -7,8 +7,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
 
@@ -100,13 +100,17 @@ final class HaproxySiteRules {
 
     private void redirect(Redirect one) {
         String when = one.host().isEmpty()
-                ? "{ path -m reg " + ProxyConfigQuoting.haproxy("^" + ProxyConfigQuoting.regex(one.path()) + (one.below() ? "(/|$)" : "$"))
+                ? "{ path -m reg "
+                        + ProxyConfigQuoting.haproxy(
+                                "^" + ProxyConfigQuoting.regex(one.path()) + (one.below() ? "(/|$)" : "$"))
                         + " }"
                 : "{ var(txn.host) -m str " + one.host() + " }";
         // Redirect to a full URL even within the same host: a browser would take a bare path that begins with two
         // slashes for another host.
-        String to = ProxyConfigQuoting.haproxy((one.staysAtTheHost() ? "%[ssl_fc,iif(https,http)]://%[req.fhdr(host)]" : "")
-                + one.to().replace("%", "%%") + "%[pathq,bytes(" + one.path().length() + ")]");
+        String to =
+                ProxyConfigQuoting.haproxy((one.staysAtTheHost() ? "%[ssl_fc,iif(https,http)]://%[req.fhdr(host)]" : "")
+                        + one.to().replace("%", "%%") + "%[pathq,bytes("
+                        + one.path().length() + ")]");
         rules.add("http-request redirect code 301 location " + to + " if METH_GET " + when);
         rules.add("http-request redirect code 308 location " + to + " if " + when);
     }
@@ -135,8 +139,8 @@ final class HaproxySiteRules {
      * {@code Remote_User} for {@code Remote-User}.
      */
     private void remove(Collection<String> headers) {
-        headers.forEach(header -> rules.add(
-                "http-request del-header " + ProxyConfigQuoting.haproxy(HeaderNameVariants.regex(List.of(header))) + " -m reg"));
+        headers.forEach(header -> rules.add("http-request del-header "
+                + ProxyConfigQuoting.haproxy(HeaderNameVariants.regex(List.of(header))) + " -m reg"));
     }
 
     /**

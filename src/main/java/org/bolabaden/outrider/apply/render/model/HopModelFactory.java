@@ -7,10 +7,10 @@ import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.NodeForwardingWeight;
@@ -211,7 +211,8 @@ final class HopModelFactory {
                 .substring(0, 16);
     }
 
-    private static List<HopModel.Refusal> refusals(Plan plan, NodeSettings.Traefik settings, TraefikRouterPlan routers) {
+    private static List<HopModel.Refusal> refusals(
+            Plan plan, NodeSettings.Traefik settings, TraefikRouterPlan routers) {
         NodeForwardingConfig forwarding = plan.forwarding();
         boolean byRouter = routers.checksTlsOptionsByRouter(settings);
         return Stream.concat(forwarding.closed().stream(), withheld(plan))
@@ -249,7 +250,10 @@ final class HopModelFactory {
      *     its owner's options, as a forwarding one does. It inherits none, which that Traefik would take for a conflict
      */
     private static HopModel.Refusal refusal(
-            NodeForwardingConfig.Closed closed, ForwardingRouterEntryPoint entryPoint, boolean byRouter, HostRuleStyleSelector forms) {
+            NodeForwardingConfig.Closed closed,
+            ForwardingRouterEntryPoint entryPoint,
+            boolean byRouter,
+            HostRuleStyleSelector forms) {
         Optional<HostRuleStyleSelector.OfRoute> tls = byRouter
                 ? closed.tlsOptions()
                         .map(options -> forms.ofRefusal(closed.host().text(), options, entryPoint))
@@ -264,7 +268,8 @@ final class HopModelFactory {
                                 .replace(
                                         "Host(`" + closed.host() + "`)",
                                         "HostRegexp(`(?i)^"
-                                                + ProxyConfigQuoting.regex(closed.host().text()) + "[.]?$`)"),
+                                                + ProxyConfigQuoting.regex(
+                                                        closed.host().text()) + "[.]?$`)"),
                 closed.priority(),
                 entryPoint.entryPoint(),
                 entryPoint.tls() || (byRouter && closed.scheme() == EntryPointScheme.HTTPS),

@@ -86,7 +86,10 @@ public final class HostRuleStyleSelector {
 
     /** A resolver is told the pattern's wildcard, or it would order the placeholder. */
     private OfRoute ofPattern(
-            HostNameOrWildcard pattern, RouteForwardingPlan variant, ForwardingRouterEntryPoint entryPoint, Optional<String> resolver) {
+            HostNameOrWildcard pattern,
+            RouteForwardingPlan variant,
+            ForwardingRouterEntryPoint entryPoint,
+            Optional<String> resolver) {
         boolean own = entryPoint.tls() || variant.tlsOptions().isPresent();
         Optional<EntryPointTls> inherited = tlsAt(entryPoint.entryPoint()).filter(_ -> !own);
         String orders =
@@ -147,8 +150,8 @@ public final class HostRuleStyleSelector {
     OfRoute ofRefusal(String host, String options, ForwardingRouterEntryPoint entryPoint) {
         return Optional.ofNullable(entryPoints.get(entryPoint.entryPoint()))
                 .flatMap(at -> followingTheUser(host, options, at, Optional.empty()))
-                .orElseGet(() ->
-                        new OfRoute(true, options, checksByRouter ? HostRuleStyle.withFinalDots("") : HostRuleStyle.BY_NAME));
+                .orElseGet(() -> new OfRoute(
+                        true, options, checksByRouter ? HostRuleStyle.withFinalDots("") : HostRuleStyle.BY_NAME));
     }
 
     /** Returns the TLS beside a router of the user's that gives the host other options; empty if there is no such router. */
@@ -190,7 +193,8 @@ public final class HostRuleStyleSelector {
      *
      * @param named the TLS options that they name; empty for none
      */
-    HostRuleStyle ofService(List<String> hosts, String named, NodeSettings.Traefik settings, Optional<String> resolver) {
+    HostRuleStyle ofService(
+            List<String> hosts, String named, NodeSettings.Traefik settings, Optional<String> resolver) {
         List<Place> places = places(settings.httpsEntryPoint().or(settings::httpEntryPoint));
         if (places.isEmpty()) {
             return HostRuleStyle.BY_NAME;

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -18,14 +18,14 @@ import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouteValidator;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
+import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.health.drain.SiteClosure;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
  * Derives the pages and routers of the closed sites from a plan. Pure.
@@ -80,9 +80,7 @@ record MaintenanceModelFactory(
 
     private static Entrance at(String entryPoint, boolean secure, String rule) {
         return new Entrance(
-                secure
-                        ? HostToRegexpRewriter.write(rule, HostToRegexpRewriter.placeholder(TlsOptions.DEFAULT))
-                        : rule,
+                secure ? HostToRegexpRewriter.write(rule, HostToRegexpRewriter.placeholder(TlsOptions.DEFAULT)) : rule,
                 entryPoint,
                 secure,
                 "");
@@ -199,8 +197,9 @@ record MaintenanceModelFactory(
     /** Returns the rules of the other applications that rank above a closed pattern. */
     private Stream<String> openAbove(String host, String rule, EntryPointScheme scheme, int priority) {
         return open().flatMap(service -> service.route().stream())
-                .filter(other -> new HostNameOrWildcard(host).covers(other.host().text())
-                        && !other.rule().equals(rule))
+                .filter(other ->
+                        new HostNameOrWildcard(host).covers(other.host().text())
+                                && !other.rule().equals(rule))
                 .filter(other -> other.variants().stream()
                         .anyMatch(variant -> variant.scheme() == scheme && variant.priority() > priority))
                 .map(DiscoveredRoute::rule);
@@ -219,8 +218,8 @@ record MaintenanceModelFactory(
     private Stream<Service> open() {
         return plan.services().values().stream()
                 .map(ServicePlan::service)
-                .filter(service ->
-                        service.section() == ServicesYamlSection.HTTP && !plan.closed().containsKey(service.name()));
+                .filter(service -> service.section() == ServicesYamlSection.HTTP
+                        && !plan.closed().containsKey(service.name()));
     }
 
     private String narrowed(String rule, Stream<String> ofOthers) {
@@ -235,6 +234,7 @@ record MaintenanceModelFactory(
         return plan.forwarding().marks().all().stream()
                 .map(mark -> HopCountRouterRules.header(HopHeaders.MARK, mark.header()))
                 .reduce((one, other) -> one + " || " + other)
-                .map(marked -> HopCountRouterRules.TWICE + " && HeaderRegexp(`User-Agent`, `^outrider/`) && (" + marked + ")");
+                .map(marked ->
+                        HopCountRouterRules.TWICE + " && HeaderRegexp(`User-Agent`, `^outrider/`) && (" + marked + ")");
     }
 }

@@ -2,8 +2,8 @@ package org.bolabaden.outrider.apply.render.model;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 
 /**
  * How this node's Traefik passes on the requests of a discovered route, at one entry point. There are three routers for
@@ -183,7 +183,8 @@ public record PeerForwardingRouter(
     }
 
     public String last() {
-        String unlisted = "(" + HopCountRouterRules.TWICE + " || (" + HopCountRouterRules.ONCE + " && !" + by(list()) + "))";
+        String unlisted =
+                "(" + HopCountRouterRules.TWICE + " || (" + HopCountRouterRules.ONCE + " && !" + by(list()) + "))";
         return "(" + rule() + ") && " + (allowed().isEmpty() ? HopCountRouterRules.TWICE : unlisted);
     }
 

@@ -13,10 +13,10 @@ import java.util.stream.Gatherers;
 import org.bolabaden.outrider.config.registry.ActiveReplicaChoice;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
@@ -133,13 +133,17 @@ final class PeerForwardingRouterFactory {
         return takenNames.contains(name) ? name + DiscoveredRoute.BESIDE_THE_USERS : name;
     }
 
-    private Optional<PeerForwardingRouter> router(ServicePlan plan, DiscoveredRoute route, RouteForwardingPlan variant) {
+    private Optional<PeerForwardingRouter> router(
+            ServicePlan plan, DiscoveredRoute route, RouteForwardingPlan variant) {
         return ForwardingRouterEntryPoint.of(variant.scheme(), route.here(), settings)
                 .map(entryPoint -> router(plan, route, variant, entryPoint));
     }
 
     private PeerForwardingRouter router(
-            ServicePlan plan, DiscoveredRoute route, RouteForwardingPlan variant, ForwardingRouterEntryPoint entryPoint) {
+            ServicePlan plan,
+            DiscoveredRoute route,
+            RouteForwardingPlan variant,
+            ForwardingRouterEntryPoint entryPoint) {
         List<ServerPlan> others = others(plan, variant);
         Optional<NodeForwardingConfig.Listener> listener = variant.hopKind() == RouteForwardingPlan.HopKind.HEADERS
                         || hasLostAllCopies(plan)
@@ -299,7 +303,8 @@ final class PeerForwardingRouterFactory {
      */
     private static List<PeerForwardingRouter.Place> places(
             List<ServerPlan> others, DiscoveredRoute route, RouteForwardingPlan variant, boolean apart) {
-        List<ServerPlan> up = others.stream().filter(PeerForwardingRouterFactory::isUp).toList();
+        List<ServerPlan> up =
+                others.stream().filter(PeerForwardingRouterFactory::isUp).toList();
         List<ServerPlan> asked = up.isEmpty()
                 ? others.stream().filter(server -> !server.is(Order.OMIT)).toList()
                 : up;
@@ -312,7 +317,9 @@ final class PeerForwardingRouterFactory {
         }
         // Divide the weights by their greatest common divisor. A single owner then has weight 1 before and after its
         // first check, so that check changes no file.
-        int unit = up.stream().mapToInt(server -> server.weight().value()).reduce(0, PeerForwardingRouterFactory::commonDivisor);
+        int unit = up.stream()
+                .mapToInt(server -> server.weight().value())
+                .reduce(0, PeerForwardingRouterFactory::commonDivisor);
         return asked.stream()
                 .map(server -> new PeerForwardingRouter.Place(
                         written(

@@ -14,8 +14,8 @@ public final class RateLimitWarnings {
      */
     public static List<String> of(TemplateModel model) {
         return model.http().stream()
-                .filter(service ->
-                        has(service, TraefikSiteMiddlewares.RATE) && service.routers().open())
+                .filter(service -> has(service, TraefikSiteMiddlewares.RATE)
+                        && service.routers().open())
                 .flatMap(service -> Stream.concat(counters(service), costs(service))
                         .map(line -> "http." + service.name() + ".rate_limit: " + line))
                 .toList();

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.BackendProtocol;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
-import org.bolabaden.outrider.config.registry.BackendProtocol;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
 
@@ -47,7 +47,8 @@ final class TraefikSiteMiddlewares {
                 .ifPresent(file -> builder.add(
                         ":login",
                         "basicAuth",
-                        "realm: " + ProxyConfigQuoting.yaml(service.name().value()) + ", users: " + list(logins(users))));
+                        "realm: " + ProxyConfigQuoting.yaml(service.name().value()) + ", users: "
+                                + list(logins(users))));
         access.forward().ifPresent(builder::ask);
         access.largestBody().ifPresent(bytes -> builder.add(SIZED, "buffering", "maxRequestBodyBytes: " + bytes));
         if (changes.stripPath()) {
@@ -78,7 +79,10 @@ final class TraefikSiteMiddlewares {
                 ? ""
                 : ", authResponseHeaders: " + list(auth.headers().stream()) + ", authResponseHeadersRegex: "
                         + ProxyConfigQuoting.yaml("(?i)" + HeaderNameVariants.regex(auth.headers()));
-        add(":forward", "forwardAuth", "address: " + ProxyConfigQuoting.yaml(auth.url().toString()) + headers);
+        add(
+                ":forward",
+                "forwardAuth",
+                "address: " + ProxyConfigQuoting.yaml(auth.url().toString()) + headers);
     }
 
     /** Adds the other spellings of these headers without a value, so that Traefik removes them. */
@@ -99,21 +103,23 @@ final class TraefikSiteMiddlewares {
                     "headers",
                     key
                             + headers.entrySet().stream()
-                                    .map(header ->
-                                            ProxyConfigQuoting.yaml(header.getKey()) + ": " + ProxyConfigQuoting.yaml(header.getValue()))
+                                    .map(header -> ProxyConfigQuoting.yaml(header.getKey()) + ": "
+                                            + ProxyConfigQuoting.yaml(header.getValue()))
                                     .collect(Collectors.joining(", ", ": {", "}")));
         }
     }
 
     private void redirect(Redirect one) {
-        String host = one.host().isEmpty() ? "[^/]+" : "(?i:" + ProxyConfigQuoting.regex(one.host()) + ")[.]?(?::[0-9]+)?";
-        String regex =
-                "^(https?://" + host + ")" + ProxyConfigQuoting.regex(one.path()) + (one.below() ? "([/?].*)?$" : "([?].*)?$");
+        String host =
+                one.host().isEmpty() ? "[^/]+" : "(?i:" + ProxyConfigQuoting.regex(one.host()) + ")[.]?(?::[0-9]+)?";
+        String regex = "^(https?://" + host + ")" + ProxyConfigQuoting.regex(one.path())
+                + (one.below() ? "([/?].*)?$" : "([?].*)?$");
         add(
                 ":moved" + middlewares.size(),
                 "redirectRegex",
                 "regex: " + ProxyConfigQuoting.yaml(regex) + ", replacement: "
-                        + ProxyConfigQuoting.yaml((one.staysAtTheHost() ? "${1}" : "") + one.to() + "${2}") + ", permanent: true");
+                        + ProxyConfigQuoting.yaml((one.staysAtTheHost() ? "${1}" : "") + one.to() + "${2}")
+                        + ", permanent: true");
     }
 
     /**

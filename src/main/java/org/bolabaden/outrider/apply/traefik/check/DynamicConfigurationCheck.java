@@ -86,7 +86,9 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
         Optional<ProviderDirectory> siblings = Optional.of(now.siblings());
         boolean stillRight = passed.filter(before -> before.surroundings().equals(now))
                 .flatMap(before -> ChangedServicesExtractor.of(before.text(), candidate.text()))
-                .filter(part -> ofAll(List.of(new CandidateConfigFile(candidate.template(), candidate.file(), part)), siblings)
+                .filter(part -> ofAll(
+                                List.of(new CandidateConfigFile(candidate.template(), candidate.file(), part)),
+                                siblings)
                         .isEmpty())
                 .isPresent();
         List<String> problems = stillRight ? List.of() : ofAll(List.of(candidate), siblings);

@@ -34,7 +34,9 @@ sealed interface YamlValue {
 
         /** Returns a rule or a regular expression for a message, which has to quote it to be understood. */
         String expression() {
-            return "'" + PrintableText.line(ProgramOutputRedactor.ofAny().shown(TraefikRuleRedactor.of(text)), LONGEST_SHOWN)
+            return "'"
+                    + PrintableText.line(
+                            ProgramOutputRedactor.ofAny().shown(TraefikRuleRedactor.of(text)), LONGEST_SHOWN)
                     + "'";
         }
     }

@@ -89,7 +89,8 @@ public final class ServicesYamlWriter {
     }
 
     private void add(ImportResult.ByPort found) {
-        ServiceDraft draft = new ServiceDraft(found.from(), found.name(), new RuleHostsAndPaths(List.of("*"), List.of()));
+        ServiceDraft draft =
+                new ServiceDraft(found.from(), found.name(), new RuleHostsAndPaths(List.of("*"), List.of()));
         draft.backend(found.backend());
         found.closedBy().forEach(draft::close);
         if (names.contains(found.name().toLowerCase(Locale.ROOT))) {

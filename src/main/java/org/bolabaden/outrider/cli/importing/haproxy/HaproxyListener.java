@@ -44,7 +44,8 @@ record HaproxyListener(
     }
 
     private static HaproxyListener of(ParsedProxySection frontend, Line line, String address) {
-        BindOrServerOptions options = BindOrServerOptions.of(line.words().stream().skip(2), FLAGS, WITH_VALUE);
+        BindOrServerOptions options =
+                BindOrServerOptions.of(line.words().stream().skip(2), FLAGS, WITH_VALUE);
         boolean http = frontend.section().isHttp();
         boolean tls = line.words().contains("ssl");
         ServiceDraft draft = ServiceDraft.part();

@@ -54,7 +54,8 @@ record ServerLineConverter(ServiceDraft draft, boolean http) {
                     .ifPresent(name -> draft.close(name + " in " + line));
             if (server) {
                 servers.add(new Server(
-                        line, BindOrServerOptions.of(Stream.concat(defaults.stream(), own.stream()), FLAGS, WITH_VALUE)));
+                        line,
+                        BindOrServerOptions.of(Stream.concat(defaults.stream(), own.stream()), FLAGS, WITH_VALUE)));
             } else {
                 defaults.addAll(own);
             }

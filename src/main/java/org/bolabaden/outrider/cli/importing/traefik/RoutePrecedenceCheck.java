@@ -40,7 +40,8 @@ final class RoutePrecedenceCheck {
     static void compare(List<RouterWithServiceDraft> routes) {
         RoutePrecedenceCheck order = new RoutePrecedenceCheck();
         List<RouterWithServiceDraft> byPriority = routes.stream()
-                .sorted(Comparator.comparingLong(RouterWithServiceDraft::priority).reversed())
+                .sorted(Comparator.comparingLong(RouterWithServiceDraft::priority)
+                        .reversed())
                 .toList();
         for (String host : TraefikSampleRequests.hosts(routes)) {
             List<Claim> claims = routes.stream()
@@ -160,7 +161,11 @@ final class RoutePrecedenceCheck {
      * priority of the first router that certainly takes it.
      */
     private static List<RouterWithServiceDraft> takers(
-            List<RouterWithServiceDraft> byPriority, RouterEntryPoint entrance, RouterWithServiceDraft like, String host, String path) {
+            List<RouterWithServiceDraft> byPriority,
+            RouterEntryPoint entrance,
+            RouterWithServiceDraft like,
+            String host,
+            String path) {
         List<RouterWithServiceDraft> takers = new ArrayList<>();
         long lowest = Long.MIN_VALUE;
         for (RouterWithServiceDraft route : byPriority) {

@@ -17,8 +17,8 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /** Makes a service of one router, with all that a request passes from the entry point to the server. Pure. */
 final class RouterReader {
-    static final String NO_RULE =
-            "its labels have no rule, so its host name comes from Traefik's defaultRule" + ContainerLabelConverter.DISCOVERY;
+    static final String NO_RULE = "its labels have no rule, so its host name comes from Traefik's defaultRule"
+            + ContainerLabelConverter.DISCOVERY;
 
     // Other classes handle these keys: Route the rule and priority, RouterEntryPoint the entry points, and
     // RequestChainResolver
@@ -128,8 +128,8 @@ final class RouterReader {
     }
 
     private void entrance(RouterEntryPoint first) {
-        first.limit().ifPresent(limit -> draft.close("the restriction that the router listens at " + limits()
-                + " only"));
+        first.limit()
+                .ifPresent(limit -> draft.close("the restriction that the router listens at " + limits() + " only"));
         if (tcp) {
             draft.notes.add("set 'port' to the port of Traefik's entry point " + String.join(", ", router.entryPoints())
                     + ", and remove that entry point from Traefik so that HAProxy can bind the port");

@@ -16,7 +16,8 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
  * @param draft the service for services.yaml, built even if it is not imported
  * @param leftOut why the router is not imported; empty if it is
  */
-record RouterWithServiceDraft(Router router, Rule rule, List<RouterEntryPoint> entrances, ServiceDraft draft, Optional<String> leftOut) {
+record RouterWithServiceDraft(
+        Router router, Rule rule, List<RouterEntryPoint> entrances, ServiceDraft draft, Optional<String> leftOut) {
     /** The keys by which a service refuses or redirects a request. */
     private static final List<String> GUARDS = List.of(
             "/allow", "/basic_auth", "/forward_auth", "/rate_limit", "/max_body", "/redirects", "/https/options");

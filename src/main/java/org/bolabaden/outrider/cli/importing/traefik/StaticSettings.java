@@ -50,7 +50,8 @@ record StaticSettings(
             "swarmModeRefreshSeconds");
 
     /** Reads the static settings from files, containers and the API. The API's entry points win. */
-    static StaticSettings read(List<TraefikConfigTree> files, List<Container> containers, RunningTraefikConfig running) {
+    static StaticSettings read(
+            List<TraefikConfigTree> files, List<Container> containers, RunningTraefikConfig running) {
         List<Container> traefiks =
                 containers.stream().filter(one -> one.traefik().isPresent()).toList();
         List<TraefikConfigTree> trees = new ArrayList<>(files);

@@ -80,7 +80,8 @@ public final class TraefikImport {
                 .sorted(Comparator.comparing((RouterWithServiceDraft one) -> one.entrances().stream()
                                 .noneMatch(at -> at.limit().isEmpty()))
                         .thenComparing(one -> one.entrances().stream().limit(1).noneMatch(RouterEntryPoint::tls))
-                        .thenComparing(Comparator.comparingLong(RouterWithServiceDraft::priority).reversed()))
+                        .thenComparing(Comparator.comparingLong(RouterWithServiceDraft::priority)
+                                .reversed()))
                 .toList()) {
             Optional<String> reason = !route.isImported()
                     ? Optional.empty()

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.ObservedNodeAddresses;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
-import org.bolabaden.outrider.config.registry.running.RegistryChangeGuard;
 import org.bolabaden.outrider.config.registry.running.NodeListChangeGuard;
+import org.bolabaden.outrider.config.registry.running.RegistryChangeGuard;
 import org.bolabaden.outrider.config.registry.running.SuspiciousChange;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -23,7 +23,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  *
  * @param byPeers whether distribution.yaml has {@code method: peers}
  */
-public record HarmfulEditGuard(LocalRegistryReplica replica, BooleanSupplier byPeers, Supplier<ObservedNodeAddresses> known)
+public record HarmfulEditGuard(
+        LocalRegistryReplica replica, BooleanSupplier byPeers, Supplier<ObservedNodeAddresses> known)
         implements RegistryChangeGuard {
 
     @Override

@@ -13,8 +13,8 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
-import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
 import org.bolabaden.outrider.support.files.AtomicFile;
 
 /**
@@ -109,7 +109,8 @@ public final class LocalRegistryReplica {
         for (String name : names) {
             now.put(
                     name,
-                    FileReadPermission.of(base(settings), name).and(known.getOrDefault(name, FileReadPermission.EVERYBODY)));
+                    FileReadPermission.of(base(settings), name)
+                            .and(known.getOrDefault(name, FileReadPermission.EVERYBODY)));
         }
         return now;
     }

@@ -66,7 +66,8 @@ sealed interface PeerVersionDecision {
                 && (own.edition().generation() > 1 || offered.edition().generation() == 1);
     }
 
-    private static boolean isWorse(RegistryVersionBundle own, RegistryVersionBundle offered, NodeListChangeGuard change) {
+    private static boolean isWorse(
+            RegistryVersionBundle own, RegistryVersionBundle offered, NodeListChangeGuard change) {
         ObservedNodeAddresses known = change.known();
         boolean cutsOff = change.dropped().stream().anyMatch(known.alive()::contains)
                 || change.falseAddress().isPresent();

@@ -84,7 +84,8 @@ final class RegistryVersionCodec {
         root.path("readers")
                 .forEachEntry((name, who) -> readers.put(
                         name,
-                        LowerCaseEnum.of(FileReadPermission.values(), who.asText()).orElse(FileReadPermission.OWNER)));
+                        LowerCaseEnum.of(FileReadPermission.values(), who.asText())
+                                .orElse(FileReadPermission.OWNER)));
         readers.keySet().retainAll(contents.keySet());
         return new RegistryVersionBundle(
                 RegistryVersion.parse(root.path("edition").asText()),

@@ -17,10 +17,10 @@ import org.bolabaden.outrider.config.registry.load.RegistryLoader.Origin;
 import org.bolabaden.outrider.config.registry.load.services.RegistryAssembler;
 import org.bolabaden.outrider.config.registry.load.services.SyncToolFileMatcher;
 import org.bolabaden.outrider.config.registry.load.settings.DistributionSchema;
-import org.bolabaden.outrider.config.registry.load.settings.TemplateOutputPathValidator;
 import org.bolabaden.outrider.config.registry.load.settings.NodeSettingsSchema;
-import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
+import org.bolabaden.outrider.config.registry.load.settings.TemplateOutputPathValidator;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.ServicesYamlPermissionCheck;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
@@ -29,9 +29,9 @@ import org.bolabaden.outrider.config.registry.yaml.EnvironmentOverlay;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FileDecodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.NonConfigFileDetector;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
-import org.bolabaden.outrider.config.registry.yaml.NonConfigFileDetector;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 import org.bolabaden.outrider.support.files.DirectoryListing;
@@ -219,7 +219,8 @@ public final class ConfigurationDirectory {
     private static void addConflicts(Path place, Set<Path> found) {
         try {
             DirectoryListing.of(place).stream()
-                    .filter(file -> SyncToolFileMatcher.isConflict(file.getFileName().toString()))
+                    .filter(file ->
+                            SyncToolFileMatcher.isConflict(file.getFileName().toString()))
                     .forEach(found::add);
         } catch (IOException gone) {
             // The load itself reports a directory that cannot be listed.
@@ -343,7 +344,10 @@ public final class ConfigurationDirectory {
         return new RegistryLoader(
                 origin,
                 source,
-                new FileDecodeSettings(directory, KnownConfigKeys::has, Optional.of(new ServicesYamlPermissionCheck(settings.rights()))),
+                new FileDecodeSettings(
+                        directory,
+                        KnownConfigKeys::has,
+                        Optional.of(new ServicesYamlPermissionCheck(settings.rights()))),
                 new RegistryAssembler(settings, mistakes),
                 earlier,
                 mistakes);

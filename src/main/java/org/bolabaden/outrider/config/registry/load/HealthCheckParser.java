@@ -20,7 +20,8 @@ public final class HealthCheckParser {
     public static Optional<Check> parse(String text, Check.Schedule schedule) {
         ErrorCollector mistakes = new ErrorCollector();
         Path nowhere = Path.of("");
-        DecodeContext where = new DecodeContext(mistakes, new FileDecodeSettings(nowhere, KnownConfigKeys::has, Optional.empty()));
+        DecodeContext where =
+                new DecodeContext(mistakes, new FileDecodeSettings(nowhere, KnownConfigKeys::has, Optional.empty()));
         return new YamlReader(mistakes, KnownConfigKeys::has)
                 .read(SourceFile.of(nowhere, text.getBytes(StandardCharsets.UTF_8)))
                 .flatMap(tree -> CheckSchema.FORM.decode(tree, where))

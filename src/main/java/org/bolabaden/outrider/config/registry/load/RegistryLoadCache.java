@@ -16,7 +16,9 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  * @param services the finished services
  */
 record RegistryLoadCache(
-        Optional<ServicesYamlPermissions> rights, Map<Path, ParsedServicesCache> files, Map<ServiceName, Service> services) {
+        Optional<ServicesYamlPermissions> rights,
+        Map<Path, ParsedServicesCache> files,
+        Map<ServiceName, Service> services) {
     static final RegistryLoadCache NONE = new RegistryLoadCache(Optional.empty(), Map.of(), Map.of());
 
     /** Returns this load if it was made with the same rights, and else none. */

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.load.services.ParsedServicesCache;
 import org.bolabaden.outrider.config.registry.load.services.IncludePattern;
+import org.bolabaden.outrider.config.registry.load.services.ParsedServicesCache;
 import org.bolabaden.outrider.config.registry.load.services.RawRegistry;
 import org.bolabaden.outrider.config.registry.load.services.RegistryAssembler;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
@@ -25,11 +25,11 @@ import org.bolabaden.outrider.config.registry.settings.ServicesYamlPermissionChe
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FileDecodeSettings;
-import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.NonConfigFileDetector;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
-import org.bolabaden.outrider.config.registry.yaml.NonConfigFileDetector;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
@@ -121,8 +121,8 @@ public final class RegistryLoader {
         if (isTooLarge()) {
             mistakes.add(
                     SourcePosition.startOf(file),
-                    "services.yaml is too large once this file is read, expected at most " + MAX_MIB + " MiB and " + MAX_VALUES
-                            + " values in all its files");
+                    "services.yaml is too large once this file is read, expected at most " + MAX_MIB + " MiB and "
+                            + MAX_VALUES + " values in all its files");
             return;
         }
         List<Path> deeper = new ArrayList<>(chain);

@@ -24,7 +24,9 @@ public final class RegistryTextValidator {
                 .read(SourceFile.of(Path.of(""), yaml.getBytes(StandardCharsets.UTF_8)))
                 .ifPresent(tree -> RegistrySchema.INCLUDED.decode(
                         tree,
-                        new DecodeContext(mistakes, new FileDecodeSettings(Path.of(""), KnownConfigKeys::has, Optional.empty()))));
+                        new DecodeContext(
+                                mistakes,
+                                new FileDecodeSettings(Path.of(""), KnownConfigKeys::has, Optional.empty()))));
         return mistakes.sorted().stream().findFirst().map(ConfigurationError::message);
     }
 }

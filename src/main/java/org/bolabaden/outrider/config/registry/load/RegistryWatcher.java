@@ -17,8 +17,8 @@ import org.bolabaden.outrider.support.files.FileChangeWaiter;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -153,7 +153,8 @@ public final class RegistryWatcher implements Stage {
         return earliest.remaining();
     }
 
-    private Map<Path, FileChangeFingerprint> settle(Map<Path, FileChangeFingerprint> first) throws InterruptedException {
+    private Map<Path, FileChangeFingerprint> settle(Map<Path, FileChangeFingerprint> first)
+            throws InterruptedException {
         Patience wait = patience.get();
         Map<Path, FileChangeFingerprint> last = first;
         Set<Path> there = new HashSet<>(known.isEmpty() ? atStart : present(known));

@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
  * The route of a service that container labels define in the Traefik of some nodes, its owners. The owners are the

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
  * What this node's proxies need for discovered routes besides the routes themselves.
@@ -133,7 +133,8 @@ public record NodeForwardingConfig(
      * @param rule the route's rule for this host only, in the syntax of Traefik 3
      * @param tlsOptions the owner's TLS options, if they are not the default ones and no router of this node names the host
      */
-    public record Closed(HostNameOrWildcard host, String rule, EntryPointScheme scheme, int priority, Optional<String> tlsOptions) {
+    public record Closed(
+            HostNameOrWildcard host, String rule, EntryPointScheme scheme, int priority, Optional<String> tlsOptions) {
         /** Refuses requests, and leaves the host's TLS options alone. */
         public Closed(HostNameOrWildcard host, String rule, EntryPointScheme scheme, int priority) {
             this(host, rule, scheme, priority, Optional.empty());

@@ -74,7 +74,8 @@ final class ConfigurationEvents {
         List<Event> news = new ArrayList<>();
         switch (stay) {
             case RegistryReloadDecision.RolledBack back -> fault = "";
-            case RegistryReloadDecision.Hold hold -> held(hold, settings.source()).ifPresent(news::add);
+            case RegistryReloadDecision.Hold hold ->
+                held(hold, settings.source()).ifPresent(news::add);
             case RegistryReloadDecision.Reject reject -> rejected(reject).ifPresent(news::add);
         }
         if (pinned.isPresent()) {

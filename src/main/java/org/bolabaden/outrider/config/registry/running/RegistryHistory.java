@@ -162,14 +162,15 @@ public final class RegistryHistory {
             String kept = own.isEmpty() ? "no version is saved" : "it is " + generation(own.get(current), true, false);
             throw new RollbackException(
                     "%s: cannot roll back: no version %d steps before the running one (%s, with %d older versions)"
-                    .formatted(store.directory(), steps, kept, older));
+                            .formatted(store.directory(), steps, kept, older));
         }
         Stored target = own.get(current + steps);
         if (load(target, settings).isEmpty()) {
             throw new RollbackException(target.at()
                     + ": is damaged, so nothing was changed; 'outrider rollback --list' shows" + " what else is kept");
         }
-        String overrides = before.map(RollbackPinFile::overrides).orElse(own.getFirst().version());
+        String overrides =
+                before.map(RollbackPinFile::overrides).orElse(own.getFirst().version());
         try {
             new RollbackPinFile(target.number(), overrides).write(pinFile());
         } catch (IOException refused) {
@@ -211,8 +212,10 @@ public final class RegistryHistory {
             if (registry.version().equals(stored.version())) {
                 return Optional.of(new LastGoodRegistry(registry, stored.since()));
             }
-            warn(UNREADABLE, new IOException(stored.at() + " was changed"), "this saved version of"
-                    + " services.yaml is skipped");
+            warn(
+                    UNREADABLE,
+                    new IOException(stored.at() + " was changed"),
+                    "this saved version of" + " services.yaml is skipped");
         } catch (ConfigurationException damaged) {
             warn(UNREADABLE, new IOException(damaged.getMessage()), "this saved version of services.yaml is skipped");
         }

@@ -141,5 +141,6 @@ public record DnsSettings(
      * @param status the status codes that pass; empty for any
      * @param after how long the check must fail before the records are removed
      */
-    public record EdgeCheck(Optional<URI> url, Optional<String> host, Optional<HttpStatusRanges> status, Duration after) {}
+    public record EdgeCheck(
+            Optional<URI> url, Optional<String> host, Optional<HttpStatusRanges> status, Duration after) {}
 }

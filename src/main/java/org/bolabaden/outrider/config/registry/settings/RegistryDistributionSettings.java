@@ -13,7 +13,8 @@ import java.util.Optional;
  */
 public record RegistryDistributionSettings(Method method, Optional<Git> git) {
     /** No distribution: another program delivers the files, and writes each one in a single step. */
-    public static final RegistryDistributionSettings NONE = new RegistryDistributionSettings(Method.NONE, Optional.empty());
+    public static final RegistryDistributionSettings NONE =
+            new RegistryDistributionSettings(Method.NONE, Optional.empty());
 
     /** The methods by which the registry gets to a node. */
     public enum Method {

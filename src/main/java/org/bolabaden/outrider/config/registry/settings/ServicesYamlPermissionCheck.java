@@ -49,9 +49,8 @@ public record ServicesYamlPermissionCheck(ServicesYamlPermissions rights) {
                                     + ", or its directory listed in read_files_in" + ALLOW);
         }
         return rights.readFilesIn().isPresent() && hasForeignLink(file)
-                ? Optional.of(
-                        "there is a link in its path that belongs to neither root nor the directory's owner,"
-                                + " expected a path without that symbolic link")
+                ? Optional.of("there is a link in its path that belongs to neither root nor the directory's owner,"
+                        + " expected a path without that symbolic link")
                 : RegularFileReader.fault(file);
     }
 

@@ -22,7 +22,8 @@ public record ServicesYamlPermissions(boolean runCommands, Optional<List<Path>> 
     public static final ServicesYamlPermissions EVERYTHING = new ServicesYamlPermissions(true, Optional.empty(), true);
 
     /** No rights: the registry may only name services. */
-    public static final ServicesYamlPermissions NOTHING = new ServicesYamlPermissions(false, Optional.of(List.of()), false);
+    public static final ServicesYamlPermissions NOTHING =
+            new ServicesYamlPermissions(false, Optional.of(List.of()), false);
 
     /**
      * The address that Debian gives a machine's own name in /etc/hosts. A server that listens on all addresses answers

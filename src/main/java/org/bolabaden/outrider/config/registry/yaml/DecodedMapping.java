@@ -10,7 +10,8 @@ public final class DecodedMapping extends DecodedValues {
     private final Yaml.Mapping mapping;
     private final DecodeContext where;
 
-    private DecodedMapping(Yaml.Mapping mapping, DecodeContext where, Map<String, Located<?>> values, Set<String> present) {
+    private DecodedMapping(
+            Yaml.Mapping mapping, DecodeContext where, Map<String, Located<?>> values, Set<String> present) {
         super(values, present);
         this.mapping = mapping;
         this.where = where;

@@ -31,7 +31,8 @@ public record FixedKeyMappingSchema<T>(
         implements Schema<T> {
 
     /** Returns a schema whose value is built only if all required keys are present and valid. */
-    public static <T> FixedKeyMappingSchema<T> of(String expected, List<Key<?>> keys, Function<DecodedMapping, T> build) {
+    public static <T> FixedKeyMappingSchema<T> of(
+            String expected, List<Key<?>> keys, Function<DecodedMapping, T> build) {
         return checked(
                 expected,
                 keys,
@@ -132,7 +133,9 @@ public record FixedKeyMappingSchema<T>(
 
     private String wanted() {
         return "expected either "
-                + String.join(" or ", either.stream().map(FixedKeyMappingSchema::names).toList());
+                + String.join(
+                        " or ",
+                        either.stream().map(FixedKeyMappingSchema::names).toList());
     }
 
     private static String names(List<Key<?>> group) {

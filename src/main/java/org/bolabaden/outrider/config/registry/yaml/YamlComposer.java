@@ -179,8 +179,10 @@ public final class YamlComposer<V> {
         reach(depth + anchored.height(), alias);
         values += anchored.size();
         if (values > mostValues) {
-            throw refused(alias, "more than " + mostValues + " values, expected fewer (a YAML alias counts as"
-                    + " all the values that it expands to)");
+            throw refused(
+                    alias,
+                    "more than " + mostValues + " values, expected fewer (a YAML alias counts as"
+                            + " all the values that it expands to)");
         }
         characters += anchored.characters();
         aliasedCharacters += anchored.characters();

@@ -57,8 +57,8 @@ public record AdvertisedRoutesFile(Path path) {
      */
     public void write(Map<NodeName, NodeRouteAdvertisement> known) throws IOException {
         ArrayNode nodes = JsonTrees.array();
-        known.forEach(
-                (node, offers) -> NodeRouteAdvertisementJson.write(offers, nodes.addObject().put("node", node.value())));
+        known.forEach((node, offers) ->
+                NodeRouteAdvertisementJson.write(offers, nodes.addObject().put("node", node.value())));
         FILE.write(path, new Stored(nodes));
     }
 }

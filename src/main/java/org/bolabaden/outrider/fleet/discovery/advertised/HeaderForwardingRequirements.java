@@ -76,7 +76,8 @@ public record HeaderForwardingRequirements(
      * middlewares that Outrider does not understand.
      */
     public static HeaderForwardingRequirements repeating(String fingerprint, String cause) {
-        return new HeaderForwardingRequirements(Level.NOTHING, List.of(), List.of(fingerprint), false, cause, false, false);
+        return new HeaderForwardingRequirements(
+                Level.NOTHING, List.of(), List.of(fingerprint), false, cause, false, false);
     }
 
     /**
@@ -117,7 +118,8 @@ public record HeaderForwardingRequirements(
      */
     public HeaderForwardingRequirements after(HeaderForwardingRequirements before) {
         boolean suspected = (level != Level.NOTHING || !repeated.isEmpty()) && !certain;
-        boolean same = before.cause.isEmpty() || SavedCauseMigration.inCurrentWording(before.cause).equals(cause);
+        boolean same = before.cause.isEmpty()
+                || SavedCauseMigration.inCurrentWording(before.cause).equals(cause);
         return new HeaderForwardingRequirements(
                 level, allowed, repeated, exactEntryPoint, cause, certain, before.excused && suspected && same);
     }

@@ -12,7 +12,11 @@ import java.util.List;
  * @param forPeers its description for the other nodes, if it listens at an entry point for visitors
  */
 public record LocalOnlyRouter(
-        String router, String rule, String reason, List<String> hosts, List<NodeRouteAdvertisement.HomeRouter> forPeers) {
+        String router,
+        String rule,
+        String reason,
+        List<String> hosts,
+        List<NodeRouteAdvertisement.HomeRouter> forPeers) {
     public LocalOnlyRouter {
         hosts = List.copyOf(hosts);
         forPeers = List.copyOf(forPeers);

@@ -37,7 +37,10 @@ public record MissingRouteGracePeriod(Set<String> once, Map<String, Instant> emp
      * @param providers the providers that gave Traefik any router
      */
     public Read after(
-            List<AdvertisedRoute> last, List<AdvertisedRoute> found, Set<String> providers, StoppedContainerClaimRetention stopped) {
+            List<AdvertisedRoute> last,
+            List<AdvertisedRoute> found,
+            Set<String> providers,
+            StoppedContainerClaimRetention stopped) {
         Instant now = stopped.now();
         Map<String, AdvertisedRoute> lacking =
                 last.stream().collect(Collectors.toMap(AdvertisedRoute::key, Function.identity(), (one, _) -> one));

@@ -58,21 +58,25 @@ public record NodeRouteAdvertisement(
     }
 
     public NodeRouteAdvertisement with(PassthroughAdvertisement names) {
-        return new NodeRouteAdvertisement(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, names);
+        return new NodeRouteAdvertisement(
+                edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, names);
     }
 
     public NodeRouteAdvertisement withRoutes(List<AdvertisedRoute> others) {
-        return new NodeRouteAdvertisement(edge, plainEdge, entryPoints, others, closed, home, readTimeout, facts, passed);
+        return new NodeRouteAdvertisement(
+                edge, plainEdge, entryPoints, others, closed, home, readTimeout, facts, passed);
     }
 
     /** Returns a copy of the offers with other edge URLs. */
     public NodeRouteAdvertisement at(URI otherEdge, Optional<URI> otherPlainEdge) {
-        return new NodeRouteAdvertisement(otherEdge, otherPlainEdge, entryPoints, routes, closed, home, readTimeout, facts, passed);
+        return new NodeRouteAdvertisement(
+                otherEdge, otherPlainEdge, entryPoints, routes, closed, home, readTimeout, facts, passed);
     }
 
     /** Returns a copy that keeps the URLs and settings of the node's Traefik, and offers no routes. */
     public NodeRouteAdvertisement withoutRoutes() {
-        return new NodeRouteAdvertisement(edge, plainEdge, entryPoints, List.of(), List.of(), List.of(), readTimeout, facts);
+        return new NodeRouteAdvertisement(
+                edge, plainEdge, entryPoints, List.of(), List.of(), List.of(), readTimeout, facts);
     }
 
     /** Returns these offers for a node that redirects plain HTTP itself, and so need not ask for the owner's redirection. */
@@ -148,7 +152,8 @@ public record NodeRouteAdvertisement(
      * @param schemes the schemes of the entry points at which it listens
      * @param tlsOptions the TLS options that it gives the host; empty for the default ones, or if other nodes cannot apply them
      */
-    public record HomeRouter(HostNameOrWildcard host, int priority, String rule, Set<EntryPointScheme> schemes, String tlsOptions) {
+    public record HomeRouter(
+            HostNameOrWildcard host, int priority, String rule, Set<EntryPointScheme> schemes, String tlsOptions) {
         public HomeRouter {
             schemes = Set.copyOf(schemes);
         }

@@ -12,11 +12,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughJson;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughAdvertisement;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughJson;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
  * Writes and reads {@link NodeRouteAdvertisement} as JSON, a part of a node's report to its peers. An invalid route is left out,

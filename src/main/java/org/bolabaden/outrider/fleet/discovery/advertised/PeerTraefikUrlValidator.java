@@ -23,13 +23,15 @@ import org.bolabaden.outrider.support.names.HostName;
  *
  * @param resolved the addresses of host names
  */
-public record PeerTraefikUrlValidator(NodeSettings settings, Registry registry, Map<String, List<InetAddress>> resolved) {
+public record PeerTraefikUrlValidator(
+        NodeSettings settings, Registry registry, Map<String, List<InetAddress>> resolved) {
 
     /**
      * Returns the host names to resolve before the nodes' reported edges can be compared with their configured
      * addresses.
      */
-    public static Set<String> names(NodeSettings settings, Registry registry, Map<NodeName, NodeRouteAdvertisement> offers) {
+    public static Set<String> names(
+            NodeSettings settings, Registry registry, Map<NodeName, NodeRouteAdvertisement> offers) {
         PeerTraefikUrlValidator unresolved = new PeerTraefikUrlValidator(settings, registry, Map.of());
         Set<String> names = new TreeSet<>(Set.of(NodeAddresses.ownHost(settings, registry)));
         PeerList.of(settings, registry)

@@ -164,7 +164,8 @@ public final class RouteJson {
                                 priority,
                                 priority,
                                 "",
-                                HeaderForwardingRequirements.unjudged(NodeRouteAdvertisementJson.texts(route.path("allowed")))));
+                                HeaderForwardingRequirements.unjudged(
+                                        NodeRouteAdvertisementJson.texts(route.path("allowed")))));
             }
         }
         if (route.path("notes").path(BEFORE_REDIRECT).asBoolean()) {

@@ -15,8 +15,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /** Writes and reads {@link TraefikForwardingSettings} as JSON. Invalid entries are left out when reading. */
 final class TraefikForwardingSettingsJson {
@@ -82,8 +82,8 @@ final class TraefikForwardingSettingsJson {
                                 names(one.path("guards")),
                                 one.path("definitions").asText(),
                                 one.path("settings").asText()))
-                        .filter(port ->
-                                AdvertisedRouteValidator.isName(port.port() + port.name() + port.definitions() + port.settings()))
+                        .filter(port -> AdvertisedRouteValidator.isName(
+                                port.port() + port.name() + port.definitions() + port.settings()))
                         .toList());
     }
 
@@ -91,7 +91,8 @@ final class TraefikForwardingSettingsJson {
         if (!from.isObject()) {
             return Optional.empty();
         }
-        Map<EntryPointScheme, TraefikForwardingSettings.OfEntryPoint> entryPoints = new EnumMap<>(EntryPointScheme.class);
+        Map<EntryPointScheme, TraefikForwardingSettings.OfEntryPoint> entryPoints =
+                new EnumMap<>(EntryPointScheme.class);
         for (EntryPointScheme scheme : EntryPointScheme.values()) {
             if (from.has(scheme.word())) {
                 entryPoints.put(scheme, entryPoint(from.path(scheme.word())));
@@ -147,7 +148,9 @@ final class TraefikForwardingSettingsJson {
                                 && Rule.fault(rule, Protocol.HTTP).isEmpty())
                         .map(Rule::asWritten),
                 from.path("priority").asInt(),
-                from.path("scheme").asText().equals(EntryPointScheme.HTTP.word()) ? EntryPointScheme.HTTP : EntryPointScheme.HTTPS);
+                from.path("scheme").asText().equals(EntryPointScheme.HTTP.word())
+                        ? EntryPointScheme.HTTP
+                        : EntryPointScheme.HTTPS);
     }
 
     private static TraefikForwardingSettings.OfEntryPoint entryPoint(JsonNode from) {

@@ -58,8 +58,13 @@ final class ClientIpForwardingProbe {
     }
 
     private boolean trustsHeader() {
-        return is(ProxyFirstBytesProbe.Reply.CLOSED, ProxyFirstBytesProbe.greetAs(NodeConnectivityTestRouters.MADE_UP, address, NodeConnectivityTestRouters.SOURCE))
-                && is(ProxyFirstBytesProbe.Reply.TLS, ProxyFirstBytesProbe.greetAs(OTHER_SOURCE, address, NodeConnectivityTestRouters.SOURCE));
+        return is(
+                        ProxyFirstBytesProbe.Reply.CLOSED,
+                        ProxyFirstBytesProbe.greetAs(
+                                NodeConnectivityTestRouters.MADE_UP, address, NodeConnectivityTestRouters.SOURCE))
+                && is(
+                        ProxyFirstBytesProbe.Reply.TLS,
+                        ProxyFirstBytesProbe.greetAs(OTHER_SOURCE, address, NodeConnectivityTestRouters.SOURCE));
     }
 
     private boolean is(ProxyFirstBytesProbe.Reply expected, ProxyFirstBytesProbe.Reply reply) {

@@ -203,9 +203,9 @@ public final class HaproxyForwardingProber {
         boolean answers = hosts.isEmpty()
                 || hosts.stream()
                         .limit(NAMES_TRIED)
-                        .anyMatch(host ->
-                                ProxyFirstBytesProbe.status(question.listener(), request(question, entryPoint, "proof/" + host))
-                                        == NO_CONTENT);
+                        .anyMatch(host -> ProxyFirstBytesProbe.status(
+                                        question.listener(), request(question, entryPoint, "proof/" + host))
+                                == NO_CONTENT);
         if (!answers && budgets.of(entryPoint.node()).isBehind()) {
             return Optional.of(
                     "Traefik on " + entryPoint.node() + " is too slow to answer HAProxy for " + hosts.getFirst());

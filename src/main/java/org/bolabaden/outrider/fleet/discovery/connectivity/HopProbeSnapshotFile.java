@@ -59,7 +59,8 @@ public record HopProbeSnapshotFile(Path path) {
         Set<NodeEntryPoint> through = new HashSet<>();
         for (TestedHop one : saved.ways()) {
             NodeEntryPoint entryPoint = new NodeEntryPoint(
-                    new NodeName(one.node()), EntryPointScheme.valueOf(one.scheme().toUpperCase(Locale.ROOT)));
+                    new NodeName(one.node()),
+                    EntryPointScheme.valueOf(one.scheme().toUpperCase(Locale.ROOT)));
             results.put(
                     entryPoint,
                     new HopProbeResult(

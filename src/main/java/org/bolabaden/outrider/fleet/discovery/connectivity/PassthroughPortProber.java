@@ -26,8 +26,8 @@ import org.bolabaden.outrider.support.time.Deadline;
 public final class PassthroughPortProber {
 
     private static final Duration WHILE_WATCHED = Duration.ofSeconds(1);
-    private static final TlsHelloProbe GREETING =
-            new TlsHelloProbe(Optional.empty(), ProxyFirstBytesProbe.CONNECT_TIMEOUT, ProxyFirstBytesProbe.ANSWER_TIMEOUT);
+    private static final TlsHelloProbe GREETING = new TlsHelloProbe(
+            Optional.empty(), ProxyFirstBytesProbe.CONNECT_TIMEOUT, ProxyFirstBytesProbe.ANSWER_TIMEOUT);
 
     private final TraefikReachabilityMonitor edges;
     private final Runnable wake;
@@ -135,17 +135,22 @@ public final class PassthroughPortProber {
         Endpoint address = port.address();
         boolean down = !newSettings && edges.state(address).isDown();
         // An entry point falls silent by two failures in a row, of which the watcher's greeting may be the first.
-        boolean answers =
-                !down && (ClientIpForwardingProbe.answers(address) || (!last.silent() && !retry && ClientIpForwardingProbe.answers(address)));
+        boolean answers = !down
+                && (ClientIpForwardingProbe.answers(address)
+                        || (!last.silent() && !retry && ClientIpForwardingProbe.answers(address)));
         // A Traefik that answers again after a silence may have other settings, so the full test is repeated.
         if (!due && !(answers && last.silent())) {
             return new Tried(last.settings(), last.schedule(), !answers, last.due());
         }
         TraefikProbeRateLimiter budget = edges.budgets().ofHost(address);
         HopProbeSchedule schedule = last.schedule()
-                .after(answers ? new ClientIpForwardingProbe(address, budget).ofPassedPort(port.number()) : Optional.empty(), true);
-        Duration pause =
-                Collections.max(List.of(schedule.pause(question.quiet()), budget.spend(TraefikProbeRateLimiter.Cost.LIGHT)));
+                .after(
+                        answers
+                                ? new ClientIpForwardingProbe(address, budget).ofPassedPort(port.number())
+                                : Optional.empty(),
+                        true);
+        Duration pause = Collections.max(
+                List.of(schedule.pause(question.quiet()), budget.spend(TraefikProbeRateLimiter.Cost.LIGHT)));
         return new Tried(question.settings(), schedule, !answers, Deadline.after(pause));
     }
 }

@@ -70,7 +70,8 @@ public final class ProxyFirstBytesProbe {
      * answer.
      */
     static int status(Endpoint listener, String to) {
-        String request = "GET / HTTP/1.1\r\nHost: " + NodeConnectivityTestRouters.ENTRY_POINT_TEST + "\r\n" + HopBackendNames.HEADER
+        String request = "GET / HTTP/1.1\r\nHost: " + NodeConnectivityTestRouters.ENTRY_POINT_TEST + "\r\n"
+                + HopBackendNames.HEADER
                 + ": " + to
                 + "\r\nX-Forwarded-For: " + NodeConnectivityTestRouters.MADE_UP + "\r\n" + HopHeaders.HEADER + ": "
                 + HopHeaders.LAST

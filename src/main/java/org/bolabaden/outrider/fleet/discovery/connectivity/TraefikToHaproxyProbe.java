@@ -27,8 +27,10 @@ final class TraefikToHaproxyProbe {
                 .iterator();
         while (places.hasNext()) {
             Endpoint place = places.next();
-            if (ProxyFirstBytesProbe.greet(place, NodeConnectivityTestRouters.SOURCE) == ProxyFirstBytesProbe.Reply.TLS) {
-                ProxyFirstBytesProbe.Reply reply = ProxyFirstBytesProbe.greet(place, NodeConnectivityTestRouters.LISTENER);
+            if (ProxyFirstBytesProbe.greet(place, NodeConnectivityTestRouters.SOURCE)
+                    == ProxyFirstBytesProbe.Reply.TLS) {
+                ProxyFirstBytesProbe.Reply reply =
+                        ProxyFirstBytesProbe.greet(place, NodeConnectivityTestRouters.LISTENER);
                 if (reply != ProxyFirstBytesProbe.Reply.TLS) {
                     return reply == ProxyFirstBytesProbe.Reply.HTTP ? reply : ProxyFirstBytesProbe.Reply.CLOSED;
                 }

@@ -126,7 +126,8 @@ public final class AcmeChallengeRelay implements AutoCloseable {
     }
 
     private Future<String> ask(URI edge, String host, String token, String answerer) {
-        RequestOptions request = VertxHttpClient.request(HttpMethod.GET, edge.resolve(AcmeChallengeRelayRouters.PATH + token))
+        RequestOptions request = VertxHttpClient.request(
+                        HttpMethod.GET, edge.resolve(AcmeChallengeRelayRouters.PATH + token))
                 .putHeader("Host", host)
                 .putHeader(HopHeaders.HEADER, HopHeaders.LAST)
                 // This is no node's mark, which a challenge does not need: it only makes the other two headers count.

@@ -5,11 +5,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
 import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.localroutes.HeaderForwardingPolicy;
 import org.bolabaden.outrider.fleet.discovery.localroutes.MultiHopTraefikSettings;
 
@@ -26,7 +26,9 @@ public record ClientIpForwardingAdvice(ForwardingMethodSelector fleet) {
                 .toList();
         return Stream.of(
                         byHeaders.stream().flatMap(this::proxyLine),
-                        Stream.of(EntryPointScheme.values()).filter(this::isUsed).flatMap(this::trustedIps),
+                        Stream.of(EntryPointScheme.values())
+                                .filter(this::isUsed)
+                                .flatMap(this::trustedIps),
                         byHeaders.stream()
                                 .limit(1)
                                 .flatMap(any -> Stream.concat(Stream.of(applications()), limits(edge))),

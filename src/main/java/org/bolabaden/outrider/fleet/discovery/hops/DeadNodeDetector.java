@@ -33,7 +33,8 @@ final class DeadNodeDetector implements TraefikReachabilityListener {
      *
      * @param changed is run when the set of dead nodes has changed
      */
-    DeadNodeDetector(Map<NodeName, Instant> known, TraefikReachabilityMonitor edges, InstantSource clock, Runnable changed) {
+    DeadNodeDetector(
+            Map<NodeName, Instant> known, TraefikReachabilityMonitor edges, InstantSource clock, Runnable changed) {
         this.dead = Map.copyOf(known);
         this.edges = edges;
         this.clock = clock;

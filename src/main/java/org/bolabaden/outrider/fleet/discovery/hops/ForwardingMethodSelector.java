@@ -15,13 +15,13 @@ import org.bolabaden.outrider.config.registry.routes.HopSecrets;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
-import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.PeerTraefikUrlValidator;
 import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.jspecify.annotations.Nullable;
@@ -31,16 +31,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param offers the offers of each node, without the peers whose edge is refused
  */
-public record ForwardingMethodSelector(NodeName self, Map<NodeName, NodeRouteAdvertisement> offers, NodeAddresses nodes, HopProbeSnapshot known) {
+public record ForwardingMethodSelector(
+        NodeName self, Map<NodeName, NodeRouteAdvertisement> offers, NodeAddresses nodes, HopProbeSnapshot known) {
     public static ForwardingMethodSelector of(
-            NodeSettings settings, Registry registry, Map<NodeName, NodeRouteAdvertisement> nodeOffers, HopProbeSnapshot known) {
+            NodeSettings settings,
+            Registry registry,
+            Map<NodeName, NodeRouteAdvertisement> nodeOffers,
+            HopProbeSnapshot known) {
         NodeName self = registry.nameOf(settings.node());
         Map<NodeName, NodeRouteAdvertisement> offers =
                 new TreeMap<>(new PeerTraefikUrlValidator(settings, registry, known.resolved()).accepted(nodeOffers));
         if (redirects(offers.get(self))) {
             offers.replaceAll((_, one) -> one.withoutRedirects());
         }
-        return new ForwardingMethodSelector(self, offers, NodeAddresses.of(settings, registry, known.resolved()), known);
+        return new ForwardingMethodSelector(
+                self, offers, NodeAddresses.of(settings, registry, known.resolved()), known);
     }
 
     /** Returns the choices by other results of the hop tests. */
@@ -135,7 +140,8 @@ public record ForwardingMethodSelector(NodeName self, Map<NodeName, NodeRouteAdv
     }
 
     public TraefikForwardingSettings.OfEntryPoint ownSettings(EntryPointScheme scheme) {
-        return own().flatMap(nodeOffers -> nodeOffers.factsAt(scheme)).orElse(TraefikForwardingSettings.OfEntryPoint.UNKNOWN);
+        return own().flatMap(nodeOffers -> nodeOffers.factsAt(scheme))
+                .orElse(TraefikForwardingSettings.OfEntryPoint.UNKNOWN);
     }
 
     Optional<TraefikForwardingSettings.OfEntryPoint> settingsOf(NodeEntryPoint entryPoint) {

@@ -8,13 +8,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.connectivity.BrokenLinkDetector;
-import org.bolabaden.outrider.fleet.discovery.connectivity.PeerEntryPointProber;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HaproxyForwardingProber;
-import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.connectivity.BrokenLinkDetector;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HaproxyForwardingProber;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.connectivity.PeerEntryPointProber;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Says what this node has to test and to watch of its hops. Pure. */

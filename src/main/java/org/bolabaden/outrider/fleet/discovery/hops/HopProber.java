@@ -14,16 +14,16 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
-import org.bolabaden.outrider.fleet.discovery.connectivity.PeerEntryPointProber;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshotFile;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HaproxyForwardingProber;
-import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.connectivity.NodeNameResolver;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.PeerTraefikUrlValidator;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HaproxyForwardingProber;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshotFile;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeNameResolver;
+import org.bolabaden.outrider.fleet.discovery.connectivity.PeerEntryPointProber;
+import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiters;
 import org.bolabaden.outrider.support.files.MonitoredStateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -123,10 +123,11 @@ final class HopProber implements AutoCloseable {
         Map<String, List<InetAddress>> resolved = names.resolve(hosts.of(
                 List.of(now, offersByNode),
                 () -> PeerTraefikUrlValidator.names(now.settings(), now.registry(), offersByNode)));
-        publish(new HopProbeSnapshot(key, resolved, known.results(), known.listener(), known.through(), known.faults()));
+        publish(new HopProbeSnapshot(
+                key, resolved, known.results(), known.listener(), known.through(), known.faults()));
         Requests asked = questions.of(List.of(now, offersByNode, known), () -> {
-            HopProbeTargets all =
-                    new HopProbeTargets(ForwardingMethodSelector.of(now.settings(), now.registry(), offersByNode, known));
+            HopProbeTargets all = new HopProbeTargets(
+                    ForwardingMethodSelector.of(now.settings(), now.registry(), offersByNode, known));
             return new Requests(all, all.ownerQuestions());
         });
         Map<NodeEntryPoint, HopProbeResult> results = owners.run(asked.ofOwners());

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 
 /**
@@ -91,7 +91,8 @@ public record NodeAddressTransitions(
         private HopProbeSnapshot nextHops;
 
         Step(Configuration files, Map<NodeName, NodeRouteAdvertisement> said, HopProbeSnapshot proven, Instant now) {
-            ForwardingMethodSelector choices = ForwardingMethodSelector.of(files.settings(), files.registry(), said, proven);
+            ForwardingMethodSelector choices =
+                    ForwardingMethodSelector.of(files.settings(), files.registry(), said, proven);
             this.peers = choices.nodes();
             this.words = new TreeMap<>(said);
             this.nextHops = proven;

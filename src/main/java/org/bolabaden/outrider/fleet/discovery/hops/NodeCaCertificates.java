@@ -12,8 +12,8 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.localroutes.TraefikForwardingSettingsReader;
 import org.bolabaden.outrider.fleet.traefik.PlannedAuxiliaryFiles;
-import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.files.FileChangeStamp;
+import org.bolabaden.outrider.support.files.FileContent;
 
 /**
  * The certificates of {@code discovery.ca_file} for the proxies, whose containers may see no other directory than that of their rendered

@@ -20,7 +20,8 @@ public record NodeLivenessProbeTarget(Endpoint address, boolean hostOnly) {
      *
      * @param accepted the offers of the nodes whose edge is their own
      */
-    public static Map<NodeName, NodeLivenessProbeTarget> ofPeers(Configuration files, Map<NodeName, NodeRouteAdvertisement> accepted) {
+    public static Map<NodeName, NodeLivenessProbeTarget> ofPeers(
+            Configuration files, Map<NodeName, NodeRouteAdvertisement> accepted) {
         Map<NodeName, NodeLivenessProbeTarget> targets = new HashMap<>();
         PeerList.of(files.settings(), files.registry())
                 .forEach((node, url) -> targets.put(

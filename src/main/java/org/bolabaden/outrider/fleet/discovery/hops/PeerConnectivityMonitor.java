@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.connectivity.BrokenLinkDetector;
-import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
@@ -85,7 +85,8 @@ public final class PeerConnectivityMonitor implements AutoCloseable {
      *
      * @param targets the address at which each other node shows that it is alive
      */
-    public void follow(ForwardingMethodSelector fleet, PeerReachability contact, Map<NodeName, NodeLivenessProbeTarget> targets) {
+    public void follow(
+            ForwardingMethodSelector fleet, PeerReachability contact, Map<NodeName, NodeLivenessProbeTarget> targets) {
         dead.follow(contact, targets);
         if (!fleet.equals(followed)) {
             hops.worker().wake();

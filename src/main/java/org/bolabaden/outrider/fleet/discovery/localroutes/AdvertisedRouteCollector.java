@@ -14,13 +14,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouteValidator;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
 import org.bolabaden.outrider.fleet.discovery.advertised.HostPatternSharingReport;
 import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouteValidator;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
 import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
@@ -235,8 +235,8 @@ final class AdvertisedRouteCollector {
                 host,
                 HostPatterns.takesAll(rule, host),
                 HealthCheckPathFinder.of(rule, name, local.names().checks(), router.shortName())
-                        .filter(path ->
-                                AdvertisedRouteValidator.isPath(path) && !target.name().equals("noop@internal")),
+                        .filter(path -> AdvertisedRouteValidator.isPath(path)
+                                && !target.name().equals("noop@internal")),
                 HeaderForwardingPolicy.guardOf(passages),
                 passages.stream()
                         .flatMap(passage -> passage.services().stream())
@@ -249,13 +249,15 @@ final class AdvertisedRouteCollector {
         offered.merge(host + " " + route.rule(), route, AdvertisedRouteCollector::both);
         // The answer for a made-up name may be the application's own 502, so a pattern's container is judged by its
         // ports.
-        LocalRouteContainer container = host.isPattern() ? LocalRouteContainer.of(passages).shielded() : LocalRouteContainer.of(passages);
+        LocalRouteContainer container =
+                host.isPattern() ? LocalRouteContainer.of(passages).shielded() : LocalRouteContainer.of(passages);
         containers.put(
                 route.key(), local.names().checks().isOff(router.shortName()) ? container.neverAsked() : container);
     }
 
     /** Returns the guards by which the router's container is compared with copies on other nodes. */
-    private List<AccessMiddleware> guards(Router router, HostNameOrWildcard host, String name, EntryPointRouters entryPoint) {
+    private List<AccessMiddleware> guards(
+            Router router, HostNameOrWildcard host, String name, EntryPointRouters entryPoint) {
         RouterAccessControls own = new RouterAccessControls(entryPoint.passages(router));
         boolean bypassed = entryPoint.scheme() == EntryPointScheme.HTTPS
                 && entryPoints.stream()

@@ -13,14 +13,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
@@ -46,7 +46,8 @@ final class EntryPointRouters {
 
     private record Judged(List<RequestChain> passages, HeaderForwardingRequirements needs) {}
 
-    EntryPointRouters(EntryPointScheme scheme, TraefikConfig config, RequestChainResolver chains, HeaderForwardingPolicy judge) {
+    EntryPointRouters(
+            EntryPointScheme scheme, TraefikConfig config, RequestChainResolver chains, HeaderForwardingPolicy judge) {
         this.scheme = scheme;
         this.visitors = judge.entryPoint();
         this.config = config;

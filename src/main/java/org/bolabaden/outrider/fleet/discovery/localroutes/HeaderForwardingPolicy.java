@@ -15,12 +15,12 @@ import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
 import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements.Level;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -95,7 +95,8 @@ public record HeaderForwardingPolicy(DiscoveryRules rules, NodeAddresses nodes, 
 
     /** Returns the fingerprints of the entry point's middlewares that Outrider does not understand. */
     List<String> guards(TraefikConfig config) {
-        return RequestChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), entryPoint.middlewares()).stream()
+        return RequestChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), entryPoint.middlewares())
+                .stream()
                 .filter(middleware -> doubt(middleware).isPresent())
                 .map(HeaderForwardingPolicy::fingerprint)
                 .toList();
@@ -122,7 +123,9 @@ public record HeaderForwardingPolicy(DiscoveryRules rules, NodeAddresses nodes, 
     }
 
     private HeaderForwardingRequirements ofService(TraefikService service) {
-        return service.type().equals("internal") ? HeaderForwardingRequirements.NONE : unknownKeys(service, "the service");
+        return service.type().equals("internal")
+                ? HeaderForwardingRequirements.NONE
+                : unknownKeys(service, "the service");
     }
 
     private HeaderForwardingRequirements unknownKeys(ConfigElement element, String kind) {
@@ -197,8 +200,9 @@ public record HeaderForwardingPolicy(DiscoveryRules rules, NodeAddresses nodes, 
                 .map(list -> list.settings().at("sourceRange").texts())
                 .distinct()
                 .toList();
-        HeaderForwardingRequirements strategies =
-                lists.stream().map(this::ofStrategy).reduce(HeaderForwardingRequirements.NONE, HeaderForwardingRequirements::and);
+        HeaderForwardingRequirements strategies = lists.stream()
+                .map(this::ofStrategy)
+                .reduce(HeaderForwardingRequirements.NONE, HeaderForwardingRequirements::and);
         String name = "the IP allowlist " + lists.stream().map(Middleware::name).collect(Collectors.joining(" with "));
         if (strategies.level() == Level.ADDRESS) {
             return strategies;

@@ -15,7 +15,8 @@ import org.bolabaden.outrider.fleet.traefik.model.Router;
  * Applies this node's rules for sharing HTTP routes to the host names whose TLS connections are passed through. Pure.
  */
 public record PassthroughSharingRules(
-        LocalOnlyRules local, HostNameOwnershipRules owners, NodeAddresses nodes, boolean writesRouters) implements PassthroughSharingPolicy {
+        LocalOnlyRules local, HostNameOwnershipRules owners, NodeAddresses nodes, boolean writesRouters)
+        implements PassthroughSharingPolicy {
 
     @Override
     public Optional<String> whyOwn(String host) {

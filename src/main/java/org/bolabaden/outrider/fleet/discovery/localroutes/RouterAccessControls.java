@@ -22,7 +22,8 @@ record RouterAccessControls(List<RequestChain> passages) {
 
     /** Returns true if that router of plain HTTP lets a visitor through to the container without a kind of guard that this one has. */
     boolean isBypassedBy(RouterAccessControls plain) {
-        List<String> lacking = new ArrayList<>(guards().map(RouterAccessControls::kind).toList());
+        List<String> lacking =
+                new ArrayList<>(guards().map(RouterAccessControls::kind).toList());
         plain.guards().map(RouterAccessControls::kind).forEach(lacking::remove);
         return !lacking.isEmpty() && plain.middlewares().noneMatch(Middleware::redirects);
     }

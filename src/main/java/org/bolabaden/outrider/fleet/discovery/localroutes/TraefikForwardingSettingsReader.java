@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
-import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
@@ -49,14 +49,17 @@ public final class TraefikForwardingSettingsReader {
         Map<EntryPointScheme, TraefikForwardingSettings.OfEntryPoint> facts = new EnumMap<>(EntryPointScheme.class);
         entryPoints.forEach((scheme, entryPoint) -> facts.put(
                 scheme,
-                factsOf(entryPoint, new HeaderForwardingPolicy(rules.names(), rules.nodes(), entryPoint).guards(config))));
+                factsOf(
+                        entryPoint,
+                        new HeaderForwardingPolicy(rules.names(), rules.nodes(), entryPoint).guards(config))));
         boolean provable = NodeConnectivityTestRouters.canBeWritten(settings.templates());
         return new TraefikForwardingSettings(
                         provable,
                         version.filter(release -> release.isAtLeast(QUIET)).isPresent(),
                         provable
                                 && haproxyFile(settings).isPresent()
-                                && entryPoints.values().stream().allMatch(TraefikForwardingSettingsReader::knowsItsVisitors),
+                                && entryPoints.values().stream()
+                                        .allMatch(TraefikForwardingSettingsReader::knowsItsVisitors),
                         wide,
                         config.tlsOptions().values().stream()
                                 .filter(options -> LocalOnlyRules.fault(options).isEmpty())

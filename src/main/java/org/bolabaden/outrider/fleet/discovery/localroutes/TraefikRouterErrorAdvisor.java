@@ -18,11 +18,11 @@ import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.RuleRepair;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 
 /**
@@ -56,7 +56,8 @@ public record TraefikRouterErrorAdvisor(
                         traefik.http().routers().values().stream(), traefik.tcp().routers().values().stream())
                 .filter(router -> !router.provider().equals("internal"))
                 .toList();
-        List<Router> faulty = routers.stream().filter(TraefikRouterErrorAdvisor::isFaulty).toList();
+        List<Router> faulty =
+                routers.stream().filter(TraefikRouterErrorAdvisor::isFaulty).toList();
         if (faulty.isEmpty()) {
             return List.of();
         }

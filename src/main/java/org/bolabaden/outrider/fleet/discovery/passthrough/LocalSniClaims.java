@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -43,7 +43,10 @@ public final class LocalSniClaims {
      * @param visitors the entry point for HTTPS visitors
      */
     public LocalSniClaims(
-            TraefikConfig config, Optional<TraefikVersion> version, Optional<String> visitors, PassthroughSharingPolicy policy) {
+            TraefikConfig config,
+            Optional<TraefikVersion> version,
+            Optional<String> visitors,
+            PassthroughSharingPolicy policy) {
         this.entryPoints = PassthroughEntryPoint.all(config, visitors);
         this.policy = policy;
         this.faults = new RouterPassthroughEligibility(config, new RequestChainResolver(config), visitors);

@@ -28,8 +28,8 @@ public record MisdirectedRequestPaths(String condition, int priority) {
                         .allMatch(router -> router.hasOwnTlsOptions()
                                 && PassthroughEntryPoint.hosts(router).contains(host))
                 ? orWholeHost(routers.stream()
-                        .map(router ->
-                                new MisdirectedRequestPaths(TcpRuleExtraMatchers.of(List.of(router), host), router.priority()))
+                        .map(router -> new MisdirectedRequestPaths(
+                                TcpRuleExtraMatchers.of(List.of(router), host), router.priority()))
                         .toList())
                 : WHOLE_HOST;
     }

@@ -19,7 +19,8 @@ import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
  */
 public final class PassthroughAdvertisement {
     /** The offers of a node without passed names, or of a release that passes nothing through. */
-    public static final PassthroughAdvertisement NONE = new PassthroughAdvertisement(List.of(), SniForwardingLeases.NONE);
+    public static final PassthroughAdvertisement NONE =
+            new PassthroughAdvertisement(List.of(), SniForwardingLeases.NONE);
 
     private final List<SniClaim> claims;
     private final List<RecentlyStoppedSni> stopped;

@@ -67,7 +67,11 @@ public record PassthroughPeers(
      * @param quiet whether its Traefik logs nothing for a test connection
      */
     public record Peer(
-            Optional<Endpoint> edge, PassthroughAdvertisement offers, Set<String> httpsHosts, String settings, boolean quiet) {
+            Optional<Endpoint> edge,
+            PassthroughAdvertisement offers,
+            Set<String> httpsHosts,
+            String settings,
+            boolean quiet) {
         /** Returns the address of its entry point for a name with that {@link SniName#port}. */
         Optional<Endpoint> entryPoint(int port) {
             return edge.map(visitors -> port == SniName.VISITORS ? visitors : new Endpoint(visitors.host(), port));

@@ -52,7 +52,8 @@ public final class PassthroughStateCollector implements AutoCloseable {
         this.templates = templates;
         this.changed = changed;
         this.disk = PassthroughStateFile.in(stateDirectory);
-        this.kept = new MonitoredStateWriter(events, "no new host name gets TLS passthrough, and none moves to another node");
+        this.kept = new MonitoredStateWriter(
+                events, "no new host name gets TLS passthrough, and none moves to another node");
         this.stored = disk.read();
         this.checks = new PassthroughChecks(stored.proven(), relaysInUse(templates), edges, changed, events);
         this.purging = stored.leases().serial() == 0 && passesOn(templates);

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -33,10 +33,9 @@ record RouterPassthroughEligibility(TraefikConfig config, RequestChainResolver c
             return Stream.of("its rule cannot be read: " + router.ruleFault().orElse(""));
         }
         if (router.tlsOptions().isEmpty()) {
-            return Stream.of(
-                    "it is a TCP router without TLS, so its connections have no server name;"
-                            + " to serve its port on all nodes, use a tcp service in services.yaml or the label"
-                            + " outrider.tcp (outrider.tcp.public opens the port to the internet)");
+            return Stream.of("it is a TCP router without TLS, so its connections have no server name;"
+                    + " to serve its port on all nodes, use a tcp service in services.yaml or the label"
+                    + " outrider.tcp (outrider.tcp.public opens the port to the internet)");
         }
         Stream<String> unnamed = router.rule().orElseThrow().takesUnnamedHosts()
                 ? Stream.of("its rule is a catch-all or a pattern; only a name in HostSNI is passed through")
@@ -113,7 +112,9 @@ record RouterPassthroughEligibility(TraefikConfig config, RequestChainResolver c
 
     /** The addresses of the router's containers; names are left out, since only Traefik's network may know them. */
     Stream<Endpoint> containers(Router router) {
-        return services(router).flatMap(service -> service.servers().stream()).flatMap(RouterPassthroughEligibility::address);
+        return services(router)
+                .flatMap(service -> service.servers().stream())
+                .flatMap(RouterPassthroughEligibility::address);
     }
 
     private static Stream<Endpoint> address(String server) {

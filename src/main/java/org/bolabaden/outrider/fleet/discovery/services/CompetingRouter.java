@@ -5,8 +5,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 
 /**
  * One of the routers, on any node, that may take requests for a host.
@@ -58,7 +58,8 @@ public record CompetingRouter(String rule, int priority, Kind kind) {
         return route.gone().isPresent() ? Kind.NONE : here ? Kind.LABEL : Kind.STAND_IN;
     }
 
-    private static Stream<CompetingRouter> of(Stream<NodeRouteAdvertisement.HomeRouter> routers, EntryPointScheme scheme, Kind kind) {
+    private static Stream<CompetingRouter> of(
+            Stream<NodeRouteAdvertisement.HomeRouter> routers, EntryPointScheme scheme, Kind kind) {
         return routers.filter(router -> router.schemes().contains(scheme))
                 .map(router -> new CompetingRouter(router.rule(), router.priority(), kind));
     }

@@ -22,7 +22,8 @@ public record DiscoveredBackend(
         Backend backend, String route, boolean twin, boolean gone, Optional<LocalRouteContainer> container) {
 
     /** Returns the backends of the routes that this node serves. Pure. */
-    public static List<DiscoveredBackend> all(DiscoveredServicesMergeResult shared, Map<String, LocalRouteContainer> containers) {
+    public static List<DiscoveredBackend> all(
+            DiscoveredServicesMergeResult shared, Map<String, LocalRouteContainer> containers) {
         return shared.routes().stream()
                 .flatMap(route -> shared.registry().service(route.name()).stream()
                         .flatMap(service -> service.backends().stream())

@@ -8,22 +8,22 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.LoopbackProxyHop;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
@@ -41,7 +41,10 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
  * @param registry the files' registry plus the services of the routes; unchanged if nothing is discovered
  */
 public record DiscoveredServicesMergeResult(
-        List<SharedRoute> routes, List<UnforwardablePeerRoute> unserved, List<RejectedHostNameClaim> refused, Registry registry) {
+        List<SharedRoute> routes,
+        List<UnforwardablePeerRoute> unserved,
+        List<RejectedHostNameClaim> refused,
+        Registry registry) {
 
     /**
      * Discovery's knowledge of the fleet.
@@ -74,7 +77,8 @@ public record DiscoveredServicesMergeResult(
         List<UnforwardablePeerRoute> yielded = new ArrayList<>();
         Map<ServiceName, Service> discovered = new LinkedHashMap<>();
         List<SharedRoute> routes = new ArrayList<>();
-        List<UnforwardablePeerRoute> unserved = new ArrayList<>(refused.unserved().toList());
+        List<UnforwardablePeerRoute> unserved =
+                new ArrayList<>(refused.unserved().toList());
         for (SharedRoute shared : all.routes()) {
             List<RouteForwardingPlan> variants = new ArrayList<>();
             tcp.unserved(hops.self(), shared).forEach(yielded::add);
@@ -130,7 +134,9 @@ public record DiscoveredServicesMergeResult(
 
     /** Adds the TLS options that the host has at its owners, if this node defines them and they ask for no client certificate. */
     private static NodeForwardingConfig.Closed withOwnersOptions(
-            NodeForwardingConfig.Closed closed, Map<HostNameOrWildcard, HostNameRouters> hosts, ForwardingMethodSelector hops) {
+            NodeForwardingConfig.Closed closed,
+            Map<HostNameOrWildcard, HostNameRouters> hosts,
+            ForwardingMethodSelector hops) {
         if (closed.scheme() != EntryPointScheme.HTTPS) {
             return closed;
         }
@@ -157,7 +163,10 @@ public record DiscoveredServicesMergeResult(
     }
 
     private static NodeForwardingConfig forwarding(
-            NodeSettings settings, ForwardingMethodSelector hops, List<NodeForwardingConfig.Closed> closed, Input known) {
+            NodeSettings settings,
+            ForwardingMethodSelector hops,
+            List<NodeForwardingConfig.Closed> closed,
+            Input known) {
         List<NodeForwardingConfig.Target> targets = hops.targets();
         Optional<DiscoverySettings> listening = targets.isEmpty() ? Optional.empty() : settings.discovery();
         return new NodeForwardingConfig(

@@ -9,9 +9,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
@@ -30,7 +30,8 @@ record HostNameRouters(
         List<NodeRouteAdvertisement.HomeRouter> wide) {
 
     /** Groups the nodes' offers by host. */
-    static Map<HostNameOrWildcard, HostNameRouters> byHost(NodeName self, Map<NodeName, NodeRouteAdvertisement> offers) {
+    static Map<HostNameOrWildcard, HostNameRouters> byHost(
+            NodeName self, Map<NodeName, NodeRouteAdvertisement> offers) {
         List<WildcardRouter> wide = Optional.ofNullable(offers.get(self))
                 .flatMap(NodeRouteAdvertisement::facts)
                 .map(TraefikForwardingSettings::wide)
@@ -66,7 +67,8 @@ record HostNameRouters(
      * Returns true if the other node's router is a catch-all that this node has too. Each node then uses its own.
      * Priorities are not compared: they differ if they come from rules with the nodes' names in them.
      */
-    private static boolean isCatchAllOfBoth(NodeRouteAdvertisement.HomeRouter router, NodeRouteAdvertisement nodeOffers, HostNameRouters host) {
+    private static boolean isCatchAllOfBoth(
+            NodeRouteAdvertisement.HomeRouter router, NodeRouteAdvertisement nodeOffers, HostNameRouters host) {
         return host.wide.stream()
                         .anyMatch(own -> own.rule().equals(router.rule())
                                 && own.schemes().equals(router.schemes()))
@@ -94,7 +96,9 @@ record HostNameRouters(
                                 .filter(route -> route.gone().isEmpty())
                                 .flatMap(route -> route.variant(EntryPointScheme.HTTPS).stream())
                                 .map(AdvertisedRouter::tlsOptions),
-                        allHome().filter(TcpRouterHosts::servesHttps).map(NodeRouteAdvertisement.HomeRouter::tlsOptions))
+                        allHome()
+                                .filter(TcpRouterHosts::servesHttps)
+                                .map(NodeRouteAdvertisement.HomeRouter::tlsOptions))
                 .distinct()
                 .toList();
         boolean namedHere = routesOf(self).stream().anyMatch(TcpRouterHosts::servesHttps)

@@ -17,19 +17,19 @@ import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.passthrough.RecentlyStoppedSni;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
-import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
+import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
  * Finds the requests below a pattern of hosts that this node must not give to the pattern. Pure.
@@ -40,7 +40,10 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param files the registry of services.yaml, with the services of Outrider's own labels
  */
 record HostPatternExclusions(
-        NodeName self, Map<NodeName, NodeRouteAdvertisement> offers, Registry files, List<RejectedHostNameClaim> refused) {
+        NodeName self,
+        Map<NodeName, NodeRouteAdvertisement> offers,
+        Registry files,
+        List<RejectedHostNameClaim> refused) {
 
     // Traefik compiles each matcher anew at every change, so names share one.
     private static final int NAMES_IN_A_MATCHER = 50;

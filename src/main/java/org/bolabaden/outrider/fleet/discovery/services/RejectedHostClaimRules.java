@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
@@ -22,10 +22,11 @@ public record RejectedHostClaimRules(NodeName self, List<SharedRoute> routes, Li
      */
     Stream<UnforwardablePeerRoute> unserved() {
         return refused.stream()
-                .filter(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.NOT_LISTED && wouldBeOpened(refusal.claim()))
+                .filter(refusal ->
+                        refusal.kind() == RejectedHostNameClaim.Kind.NOT_LISTED && wouldBeOpened(refusal.claim()))
                 .flatMap(refusal -> closed(refusal.claim())
-                        .map(requests ->
-                                new UnforwardablePeerRoute(requests, refusal.claim().node(), refusal.reason())));
+                        .map(requests -> new UnforwardablePeerRoute(
+                                requests, refusal.claim().node(), refusal.reason())));
     }
 
     /**
@@ -83,7 +84,8 @@ public record RejectedHostClaimRules(NodeName self, List<SharedRoute> routes, Li
     /** Returns this node's routes that the other nodes do not serve because the name belongs to another node. */
     public Stream<LocalOnlyRouter> atHome(List<AdvertisedRoute> own) {
         return refused.stream()
-                .filter(refusal -> refusal.claim().node().equals(self) && refusal.kind() != RejectedHostNameClaim.Kind.WRITTEN)
+                .filter(refusal ->
+                        refusal.claim().node().equals(self) && refusal.kind() != RejectedHostNameClaim.Kind.WRITTEN)
                 .flatMap(refusal -> own.stream()
                         .filter(route -> route.gone().isEmpty()
                                 && route.host().equals(refusal.claim().host())

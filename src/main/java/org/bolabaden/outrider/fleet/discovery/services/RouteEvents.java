@@ -29,15 +29,17 @@ public final class RouteEvents {
                 events.add(Event.info("route_found")
                         .service(name)
                         .reason(nodes(route.nodes()) + " serves "
-                                + TraefikRuleRedactor.of(route.route().rule()) + ", so all nodes now accept its requests"));
+                                + TraefikRuleRedactor.of(route.route().rule())
+                                + ", so all nodes now accept its requests"));
             }
             List<NodeName> contesting = route.contesting();
             List<NodeName> contestingBefore = was.map(SharedRoute::contesting).orElse(List.of());
             if (!contesting.isEmpty() && !contesting.equals(contestingBefore)) {
                 events.add(Event.warn("route_contested").service(name).reason(contest(route)));
             } else if (contesting.isEmpty() && !contestingBefore.isEmpty()) {
-                events.add(Event.info("route_settled").service(name).reason("the conflict is over: all nodes"
-                        + " with this route run the same application"));
+                events.add(Event.info("route_settled")
+                        .service(name)
+                        .reason("the conflict is over: all nodes" + " with this route run the same application"));
             }
         });
         return events;

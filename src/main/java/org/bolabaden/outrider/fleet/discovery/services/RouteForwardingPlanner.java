@@ -10,17 +10,17 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
-import org.bolabaden.outrider.fleet.discovery.hops.HopUnavailableReasons;
-import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.HopUnavailableReasons;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 
 /**
@@ -30,7 +30,11 @@ import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
  * if it reaches the same owners and at least one more.
  */
 record RouteForwardingPlanner(
-        ForwardingMethodSelector hops, SharedRoute shared, EntryPointScheme scheme, HostNameRouters host, HostPatternExclusions patterns) {
+        ForwardingMethodSelector hops,
+        SharedRoute shared,
+        EntryPointScheme scheme,
+        HostNameRouters host,
+        HostPatternExclusions patterns) {
 
     /**
      * Returns how this node serves the route at this entry point. It is empty if no owner serves that scheme, or this
@@ -65,9 +69,7 @@ record RouteForwardingPlanner(
                         edges(reached),
                         !byProxy
                                 ? RouteForwardingPlan.HopKind.HEADERS
-                                : isPool()
-                                        ? RouteForwardingPlan.HopKind.PROXY_POOL
-                                        : RouteForwardingPlan.HopKind.PROXY,
+                                : isPool() ? RouteForwardingPlan.HopKind.PROXY_POOL : RouteForwardingPlan.HopKind.PROXY,
                         patterns.withheld(ranked)));
     }
 
@@ -79,8 +81,8 @@ record RouteForwardingPlanner(
         if (shared.isGone() || shared.apart().containsKey(hops.self())) {
             return Optional.empty();
         }
-        return others().flatMap(
-                        node -> whyNotByHeaders(node).map(why -> new UnforwardablePeerRoute(closed(), node, why)).stream())
+        return others().flatMap(node ->
+                        whyNotByHeaders(node).map(why -> new UnforwardablePeerRoute(closed(), node, why)).stream())
                 .findFirst();
     }
 

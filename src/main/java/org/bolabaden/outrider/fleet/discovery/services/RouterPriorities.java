@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouteValidator;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouteValidator;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
 import org.bolabaden.outrider.fleet.discovery.services.CompetingRouter.Kind;
 
@@ -171,13 +171,14 @@ record RouterPriorities(
      * route, although the route names the host and should win.
      */
     private boolean tiesWithCatchAll(int priority) {
-        return priority == RouterPriorityArithmetic.CATCH_ALL || rivals(Kind.WIDE).anyMatch(wide -> wide.priority() == priority);
+        return priority == RouterPriorityArithmetic.CATCH_ALL
+                || rivals(Kind.WIDE).anyMatch(wide -> wide.priority() == priority);
     }
 
     private boolean canRise(SharedRoute shared, int from) {
         return nextAbove(shared, from)
-                .allMatch(other ->
-                        AdvertisedRouteValidator.isRule(other.rule(), shared.route().host()));
+                .allMatch(other -> AdvertisedRouteValidator.isRule(
+                        other.rule(), shared.route().host()));
     }
 
     /** Returns the routers whose priority is one step above the given one, except those of the route's own twins. */

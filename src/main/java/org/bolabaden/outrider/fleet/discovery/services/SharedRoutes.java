@@ -19,8 +19,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.ownership.Claim;
-import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
+import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
@@ -114,7 +114,8 @@ public record SharedRoutes(List<SharedRoute> routes, List<RejectedHostNameClaim>
         if (whole != null) {
             return whole;
         }
-        EntryPointScheme scheme = claim.requests().priorities().keySet().iterator().next();
+        EntryPointScheme scheme =
+                claim.requests().priorities().keySet().iterator().next();
         return offered.entrySet().stream()
                 .filter(one -> one.getKey().host().equals(claim.host())
                         && one.getKey().at(scheme).equals(claim))

@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.LoopbackProxyHop;
-import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
 
 /**
@@ -24,7 +24,8 @@ import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
  *
  * @param containers this node's containers, by the keys of their routes
  */
-record SpilloverRoutes(NodeSettings settings, ForwardingMethodSelector hops, Map<String, LocalRouteContainer> containers) {
+record SpilloverRoutes(
+        NodeSettings settings, ForwardingMethodSelector hops, Map<String, LocalRouteContainer> containers) {
 
     /** Returns the value of {@link NodeForwardingConfig#waysBack}. */
     Map<ServiceName, List<NodeForwardingConfig.Target>> of(

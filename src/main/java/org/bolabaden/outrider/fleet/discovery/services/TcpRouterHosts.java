@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
@@ -20,15 +20,18 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
  */
 public record TcpRouterHosts(Set<String> hosts) {
 
-    static TcpRouterHosts of(NodeName self, Map<NodeName, NodeRouteAdvertisement> offers, Map<HostNameOrWildcard, HostNameRouters> http) {
+    static TcpRouterHosts of(
+            NodeName self,
+            Map<NodeName, NodeRouteAdvertisement> offers,
+            Map<HostNameOrWildcard, HostNameRouters> http) {
         Set<String> hosts = new HashSet<>();
         offers.forEach((node, nodeOffers) -> nodeOffers.passed().claims().stream()
                 .filter(claim -> claim.name().port() == SniName.VISITORS)
                 .filter(claim -> node.equals(self)
                         ? claim.kind() == SniClaim.Kind.TCP
                         : claim.standing() != SniClaim.Standing.OWN
-                                && Optional.ofNullable(http.get(
-                                                new HostNameOrWildcard(claim.name().host())))
+                                && Optional.ofNullable(http.get(new HostNameOrWildcard(
+                                                claim.name().host())))
                                         .filter(host -> outranks(host, claim, self))
                                         .isEmpty())
                 .forEach(claim -> hosts.add(claim.name().host())));

@@ -65,7 +65,9 @@ public record UnrequestedLoadBalancingNotices(Map<String, Instant> told) {
                         && !route.copies().isSaid()
                         && route.listed().isEmpty()) {
                     pools.putIfAbsent(
-                            host, new ImplicitReplicaPool(route.name(), host, running, ImplicitReplicaPool.Labels.OF_TRAEFIK));
+                            host,
+                            new ImplicitReplicaPool(
+                                    route.name(), host, running, ImplicitReplicaPool.Labels.OF_TRAEFIK));
                 }
             }
             labelledPools.forEach(pool -> pools.putIfAbsent(pool.name(), pool));
@@ -111,7 +113,10 @@ public record UnrequestedLoadBalancingNotices(Map<String, Instant> told) {
                                         + " more are now load-balanced across nodes",
                         "",
                         pools.stream().map(ImplicitReplicaPool::description).collect(Collectors.joining("; ")),
-                        pools.stream().map(ImplicitReplicaPool::remedy).distinct().collect(Collectors.joining(" ")),
+                        pools.stream()
+                                .map(ImplicitReplicaPool::remedy)
+                                .distinct()
+                                .collect(Collectors.joining(" ")),
                         told.getOrDefault(first.name(), now),
                         Cause.About.CONFIGURATION,
                         List.of()));

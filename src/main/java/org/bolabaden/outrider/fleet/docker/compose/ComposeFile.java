@@ -56,7 +56,8 @@ record ComposeFile(Path path, JsonNode tree, Map<String, String> places, List<St
             if (root.isEmpty()) {
                 mistakes.throwIfAny();
             }
-            tree = FileConfigParser.yaml(TextFileDecoder.of(file.bytes()).text()).node();
+            tree = FileConfigParser.yaml(TextFileDecoder.of(file.bytes()).text())
+                    .node();
         } catch (YamlEngineException duplicateKey) {
             mistakes.throwIfAny();
             throw foreign(file);

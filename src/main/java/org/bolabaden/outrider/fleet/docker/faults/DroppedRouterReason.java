@@ -27,7 +27,8 @@ record DroppedRouterReason(String kind, String why, String next) {
      * @param namesakes the routers of the same name that containers ask for, this one included
      * @param needsEnable false if Traefik is known to take containers without {@code traefik.enable}
      */
-    static Optional<DroppedRouterReason> of(LabelDeclaredRouter asked, List<LabelDeclaredRouter> namesakes, boolean needsEnable) {
+    static Optional<DroppedRouterReason> of(
+            LabelDeclaredRouter asked, List<LabelDeclaredRouter> namesakes, boolean needsEnable) {
         Container container = asked.container();
         return ofHealth(container)
                 .or(() -> ofTraefik1(asked))
@@ -109,7 +110,8 @@ record DroppedRouterReason(String kind, String why, String next) {
     }
 
     private static TraefikConfigTree services(LabelDeclaredRouter asked) {
-        return LabelConfigParser.tree(asked.container().labels()).at(asked.protocol().key(), "services");
+        return LabelConfigParser.tree(asked.container().labels())
+                .at(asked.protocol().key(), "services");
     }
 
     /** Every container needs a port, even if its routers lead to another container's service. */
@@ -168,9 +170,12 @@ record DroppedRouterReason(String kind, String why, String next) {
     }
 
     /** The containers of one Compose service may share a router. Others differ at least in the service that the router gets. */
-    private static Optional<DroppedRouterReason> definedTwice(LabelDeclaredRouter asked, List<LabelDeclaredRouter> namesakes) {
-        List<Container> containers =
-                namesakes.stream().map(LabelDeclaredRouter::container).distinct().toList();
+    private static Optional<DroppedRouterReason> definedTwice(
+            LabelDeclaredRouter asked, List<LabelDeclaredRouter> namesakes) {
+        List<Container> containers = namesakes.stream()
+                .map(LabelDeclaredRouter::container)
+                .distinct()
+                .toList();
         if (containers.stream().map(one -> definition(one, asked)).distinct().count() < 2) {
             return Optional.empty();
         }

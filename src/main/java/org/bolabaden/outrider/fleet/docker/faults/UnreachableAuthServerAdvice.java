@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.fleet.docker.ComposePortsLine;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -20,7 +20,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * because a container's own address may later belong to another container, which would let everyone in. It is published at the node's
  * address, so that the same label works on every node. Pure.
  */
-public record UnreachableAuthServerAdvice(List<Container> running, TraefikConfig traefik, Optional<String> nodeAddress) {
+public record UnreachableAuthServerAdvice(
+        List<Container> running, TraefikConfig traefik, Optional<String> nodeAddress) {
     private static final String DOCKERS_HOST = "host.docker.internal";
     private static final String LOOPBACK = "127.0.0.1";
     private static final Pattern ADDRESS = Pattern.compile(

@@ -10,12 +10,12 @@ import org.bolabaden.outrider.config.registry.ActiveReplicaChoice;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
+import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -69,7 +69,9 @@ public record ContainerServices(
                 isPublic(pool, contest));
         if (backends.isEmpty()) {
             service = service.with(
-                    pool.copies(), Optional.of(ActiveReplicaChoice.none("none of its containers is running")), backends);
+                    pool.copies(),
+                    Optional.of(ActiveReplicaChoice.none("none of its containers is running")),
+                    backends);
         }
         return bound
                 ? service

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.ownership.Claim;
-import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
+import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 
 /**
@@ -21,7 +21,8 @@ import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
  * @param offers each node's containers, without those that were refused their host name
  * @param refusals the refused requests for these host names, from either kind of label
  */
-public record HttpLabelHostOwners(Map<NodeName, List<PublishedPortService>> offers, List<RejectedHostNameClaim> refusals) {
+public record HttpLabelHostOwners(
+        Map<NodeName, List<PublishedPortService>> offers, List<RejectedHostNameClaim> refusals) {
     static HttpLabelHostOwners of(Map<NodeName, List<PublishedPortService>> offers, HostNameOwnership ownership) {
         Set<String> hosts = offers.values().stream()
                 .flatMap(List::stream)

@@ -60,7 +60,9 @@ public final class PublishedServicesJson {
     private static Optional<PublishedPortService> service(JsonNode one) {
         try {
             return Optional.of(new PublishedPortService(
-                            one.path("section").asText().equals(ServicesYamlSection.HTTP.key()) ? ServicesYamlSection.HTTP : ServicesYamlSection.TCP,
+                            one.path("section").asText().equals(ServicesYamlSection.HTTP.key())
+                                    ? ServicesYamlSection.HTTP
+                                    : ServicesYamlSection.TCP,
                             one.path("name").asText(),
                             one.path("port").asInt(),
                             one.path("published").asInt(),

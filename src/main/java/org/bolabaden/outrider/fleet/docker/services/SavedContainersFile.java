@@ -82,7 +82,8 @@ public record SavedContainersFile(Map<NodeName, List<PublishedPortService>> serv
         return services.values().stream()
                 .flatMap(List::stream)
                 .filter(service -> service.port() > 0 && !ports.contains(service.port()))
-                .map(service -> new LocalPublishedServices.NotReached(service.name(), "port " + service.port(), PORT_TAKEN));
+                .map(service ->
+                        new LocalPublishedServices.NotReached(service.name(), "port " + service.port(), PORT_TAKEN));
     }
 
     public static SavedContainersFile read(Path stateDirectory) throws IOException {

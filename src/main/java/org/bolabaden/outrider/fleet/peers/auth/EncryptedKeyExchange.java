@@ -83,7 +83,8 @@ public final class EncryptedKeyExchange {
         return new String(cipher.doFinal(decoded(parts[1])), StandardCharsets.UTF_8);
     }
 
-    private Cipher cipher(int mode, PeerHmacKey request, PeerRequestNonces question, String othersKey, String holdersKey)
+    private Cipher cipher(
+            int mode, PeerHmacKey request, PeerRequestNonces question, String othersKey, String holdersKey)
             throws GeneralSecurityException {
         KeyAgreement agreement = KeyAgreement.getInstance(CURVE);
         agreement.init(own.getPrivate());

@@ -38,8 +38,8 @@ public record PeerRequestNonces(String node, String nonce, String random) {
         return Optional.ofNullable(authorization)
                 .map(HEADER::matcher)
                 .filter(Matcher::matches)
-                .map(found ->
-                        new Signed(new PeerRequestNonces(found.group(1), found.group(2), found.group(3)), found.group(4)));
+                .map(found -> new Signed(
+                        new PeerRequestNonces(found.group(1), found.group(2), found.group(3)), found.group(4)));
     }
 
     /** A value of {@code WWW-Authenticate} that hands out a nonce. */

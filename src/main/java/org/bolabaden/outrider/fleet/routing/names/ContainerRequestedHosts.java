@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniRouteStatus;
 import org.bolabaden.outrider.fleet.ownership.Claim;
@@ -31,7 +31,10 @@ public final class ContainerRequestedHosts {
     private final Map<SniName, SniRouteStatus> passed;
 
     public ContainerRequestedHosts(
-            ForwardingMethodSelector fleet, HostNameOwners owners, ServicesFromOutriderLabels labelled, List<SniRouteStatus> passed) {
+            ForwardingMethodSelector fleet,
+            HostNameOwners owners,
+            ServicesFromOutriderLabels labelled,
+            List<SniRouteStatus> passed) {
         this.fleet = fleet;
         this.labelled = labelled;
         this.refusedByHost = owners.ownership().refused().stream()
@@ -50,7 +53,8 @@ public final class ContainerRequestedHosts {
      */
     public Stream<RequestedHostPort> all(FleetRouteClaims claims, Optional<TraefikConfig> traefik) {
         NodeName self = fleet.self();
-        EntryPoints visitors = fleet.own().map(NodeRouteAdvertisement::entryPoints).orElse(EntryPoints.UNKNOWN);
+        EntryPoints visitors =
+                fleet.own().map(NodeRouteAdvertisement::entryPoints).orElse(EntryPoints.UNKNOWN);
         return Stream.of(
                         traefik.stream()
                                 .flatMap(config ->

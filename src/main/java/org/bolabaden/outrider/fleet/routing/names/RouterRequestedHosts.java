@@ -44,8 +44,9 @@ record RouterRequestedHosts(NodeName self, TraefikConfig traefik, EntryPoints vi
     private Stream<RequestedHostPort> of(Router router, BiFunction<Router, String, Optional<String>> refusals) {
         Optional<String> error = router.refusal().map(why -> "Traefik refuses it: " + why);
         Set<String> named = Rule.readOrGuess(router.ruleText()).hosts();
-        RequestedHostPort.Source source =
-                router.protocol() == Protocol.HTTP ? RequestedHostPort.Source.HTTP_ROUTER : RequestedHostPort.Source.TCP_ROUTER;
+        RequestedHostPort.Source source = router.protocol() == Protocol.HTTP
+                ? RequestedHostPort.Source.HTTP_ROUTER
+                : RequestedHostPort.Source.TCP_ROUTER;
         Stream<RequestedHostPort> hosts = (named.isEmpty() ? Stream.of("") : named.stream())
                 .flatMap(host -> ports(router)
                         .map(port -> new RequestedHostPort(

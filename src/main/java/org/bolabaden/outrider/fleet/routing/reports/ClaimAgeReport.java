@@ -28,8 +28,8 @@ public record ClaimAgeReport(Optional<Instant> begun, List<HostNameClaimAge> rem
                 begun,
                 ranks.stream()
                         .filter(rank -> !rank.ended() && !rank.claim().node().equals(self))
-                        .map(rank ->
-                                new HostNameClaimAge(rank.claim().node(), rank.claim().id(), rank.since()))
+                        .map(rank -> new HostNameClaimAge(
+                                rank.claim().node(), rank.claim().id(), rank.since()))
                         .toList());
     }
 

@@ -47,8 +47,8 @@ public final class ClaimAgeReportJson {
             return Stream.empty();
         }
         return time(from.path("since")).stream()
-                .map(since ->
-                        new HostNameClaimAge(new NodeName(node), from.path("claim").asText(), since));
+                .map(since -> new HostNameClaimAge(
+                        new NodeName(node), from.path("claim").asText(), since));
     }
 
     private static Optional<Instant> time(JsonNode from) {

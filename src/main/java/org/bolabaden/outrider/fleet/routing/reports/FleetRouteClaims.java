@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.passthrough.RecentlyStoppedSni;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record FleetRouteClaims(List<Claim> all, Map<Claim, AdvertisedRoute> routes) {
 
-    public static FleetRouteClaims of(Map<NodeName, NodeRouteAdvertisement> traefik, Map<NodeName, List<PublishedPortService>> containers) {
+    public static FleetRouteClaims of(
+            Map<NodeName, NodeRouteAdvertisement> traefik, Map<NodeName, List<PublishedPortService>> containers) {
         List<Claim> all = new ArrayList<>();
         Map<Claim, AdvertisedRoute> routes = new LinkedHashMap<>();
         traefik.forEach((node, offers) -> {
@@ -54,7 +55,8 @@ public record FleetRouteClaims(List<Claim> all, Map<Claim, AdvertisedRoute> rout
     }
 
     /** Returns the claims of one node. */
-    public static FleetRouteClaims of(NodeName node, Optional<NodeRouteAdvertisement> traefik, List<PublishedPortService> containers) {
+    public static FleetRouteClaims of(
+            NodeName node, Optional<NodeRouteAdvertisement> traefik, List<PublishedPortService> containers) {
         return of(traefik.map(offers -> Map.of(node, offers)).orElse(Map.of()), Map.of(node, containers));
     }
 
@@ -62,7 +64,8 @@ public record FleetRouteClaims(List<Claim> all, Map<Claim, AdvertisedRoute> rout
     public long forgotten(Instant now) {
         return all.stream()
                 .filter(claim -> !claim.runs() && claim.source() != Source.OUTRIDER)
-                .filter(claim -> StoppedContainerClaimRetention.isOver(claim.gone().orElseThrow(), now))
+                .filter(claim ->
+                        StoppedContainerClaimRetention.isOver(claim.gone().orElseThrow(), now))
                 .count();
     }
 

@@ -12,13 +12,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.holder.ApplicationId;
-import org.bolabaden.outrider.fleet.holder.RouteHolderRecord;
-import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
 import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
 import org.bolabaden.outrider.fleet.holder.ApplicationCopyId;
-import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
+import org.bolabaden.outrider.fleet.holder.ApplicationId;
+import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
 import org.bolabaden.outrider.fleet.holder.LocalCopyInfo;
+import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
+import org.bolabaden.outrider.fleet.holder.RouteHolderRecord;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
@@ -59,7 +59,8 @@ public record HolderReportJson(
         }
 
         ApplicationCopyId read() {
-            return new ApplicationCopyId(new NodeName(node), new ApplicationId(line(name), project.map(HolderReportJson::line)));
+            return new ApplicationCopyId(
+                    new NodeName(node), new ApplicationId(line(name), project.map(HolderReportJson::line)));
         }
     }
 
@@ -125,7 +126,8 @@ public record HolderReportJson(
                             && term >= 0
                             && term < HIGHEST_COUNT
                             && Math.abs(since.getEpochSecond()) < HIGHEST_COUNT
-                    ? Stream.of(new HostClaimPrecedence(new HostClaimPrecedence.Of(new NodeName(node), claim), term, since, ended))
+                    ? Stream.of(new HostClaimPrecedence(
+                            new HostClaimPrecedence.Of(new NodeName(node), claim), term, since, ended))
                     : Stream.empty();
         }
     }

@@ -24,7 +24,8 @@ public record LocalRoutingReport(
             new LocalRoutingReport(Optional.empty(), List.of(), ClaimAgeReport.NONE);
 
     /** Creates the report of a node that knows of no gone name. */
-    public LocalRoutingReport(Optional<NodeRouteAdvertisement> offers, List<PublishedPortService> containers, ClaimAgeReport ages) {
+    public LocalRoutingReport(
+            Optional<NodeRouteAdvertisement> offers, List<PublishedPortService> containers, ClaimAgeReport ages) {
         this(offers, containers, ages, GoneServicesReport.NONE, RouteHolderElectionReport.EMPTY);
     }
 }

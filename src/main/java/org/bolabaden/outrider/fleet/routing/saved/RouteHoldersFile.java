@@ -30,7 +30,8 @@ final class RouteHoldersFile {
             implements JsonRecord {
         RouteHolderLedger toLedger() {
             RouteHolderLedger stored = RouteHolderLedger.of(
-                    LowerCaseEnum.of(RouteHolderLedger.Knowledge.values(), knowledge).orElse(RouteHolderLedger.Knowledge.LOST),
+                    LowerCaseEnum.of(RouteHolderLedger.Knowledge.values(), knowledge)
+                            .orElse(RouteHolderLedger.Knowledge.LOST),
                     waits,
                     holders.toReport());
             return boot.map(BootId.read()::equals).orElse(true) ? stored : stored.afterBoot();

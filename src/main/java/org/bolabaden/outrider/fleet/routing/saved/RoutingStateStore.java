@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.HostNameOwnersFile;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoutesFile;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
 import org.bolabaden.outrider.fleet.gone.GoneServicesFile;
@@ -32,9 +32,10 @@ public final class RoutingStateStore {
     /** Reads what an earlier process saved. A file that cannot be read is reported, and counts as empty. */
     public RoutingStateStore(Path stateDirectory, EventSink events) {
         this.stateDirectory = stateDirectory;
-        this.routes = new MonitoredStateWriter(events, "after a restart, the services of unreachable nodes would not be known");
-        this.containers =
-                new MonitoredStateWriter(events, "after a restart, the services of other nodes' containers would not be known");
+        this.routes = new MonitoredStateWriter(
+                events, "after a restart, the services of unreachable nodes would not be known");
+        this.containers = new MonitoredStateWriter(
+                events, "after a restart, the services of other nodes' containers would not be known");
         this.owners = new MonitoredStateWriter(
                 events, "after a restart, host names would be assigned to their dead nodes again" + " for a while");
         this.gone = new MonitoredStateWriter(events, "after a restart, stopped and forgotten names would not be known");
@@ -42,8 +43,8 @@ public final class RoutingStateStore {
                 events,
                 "after a restart, clients could reach a standby copy in place of the active one, until another node answers");
         this.writtenHolders = RouteHoldersFile.read(stateDirectory, events);
-        this.labels =
-                new MonitoredStateWriter(events, "after a restart, Outrider's labels would not be known until Docker answers");
+        this.labels = new MonitoredStateWriter(
+                events, "after a restart, Outrider's labels would not be known until Docker answers");
         Map<NodeName, NodeRouteAdvertisement> lastRoutes = readRoutes(stateDirectory, events);
         HostNameOwnersFile lastOwners = HostNameOwnersFile.read(stateDirectory);
         this.written = new SavedRouting(

@@ -16,8 +16,8 @@ import org.bolabaden.outrider.fleet.gone.MissingServiceNotice;
 import org.bolabaden.outrider.fleet.gone.StoredRouteClaimKey;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
-import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.files.MonitoredStateWriter;
+import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.observe.EventSink;
 
@@ -45,14 +45,17 @@ public final class ServicesExpectedAfterRestore {
             SavedRouting backup = new RoutingStateStore(stateDirectory.resolve(OF_THE_BACKUP), _ -> {}).last();
             SavedRouting peer = new RoutingStateStore(stateDirectory.resolve(OF_A_PEER), _ -> {}).last();
             SavedRouting newest = knows(peer, self) ? peer : backup;
-            List<MissingServiceNotice> names = List.copyOf(namesOf(self, newest, now).values());
-            new MonitoredStateWriter(events, "sites that are still missing after the restore will not be reported as"
-                    + " down").write(() -> {
-                GoneServicesFile.write(
-                        stateDirectory,
-                        new GoneServiceLedger(Map.of(self, names), newest.gone().forgotten()));
-                FILE.write(mark, new Mark(false));
-            });
+            List<MissingServiceNotice> names =
+                    List.copyOf(namesOf(self, newest, now).values());
+            new MonitoredStateWriter(
+                            events, "sites that are still missing after the restore will not be reported as" + " down")
+                    .write(() -> {
+                        GoneServicesFile.write(
+                                stateDirectory,
+                                new GoneServiceLedger(
+                                        Map.of(self, names), newest.gone().forgotten()));
+                        FILE.write(mark, new Mark(false));
+                    });
         }
     }
 
@@ -61,7 +64,8 @@ public final class ServicesExpectedAfterRestore {
     }
 
     private static Map<String, MissingServiceNotice> namesOf(NodeName self, SavedRouting saved, Instant now) {
-        Optional<NodeRouteAdvertisement> own = Optional.ofNullable(saved.routes().get(self));
+        Optional<NodeRouteAdvertisement> own =
+                Optional.ofNullable(saved.routes().get(self));
         Set<String> stopped = saved.gone().waiting(self);
         Map<String, MissingServiceNotice> names = new TreeMap<>();
         saved.gone()

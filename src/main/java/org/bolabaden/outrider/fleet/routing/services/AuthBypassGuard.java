@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
@@ -78,7 +78,8 @@ record AuthBypassGuard(Map<SniName, List<Claim>> holds, DeadAndRenamedNodes node
                         .filter(hold -> !hold.runs() && outranks(hold, claim))
                         .findFirst()
                         .ifPresent(hold -> waiting.put(
-                                new UnavailablePassthroughReplicas.Copy(claim.node(), SniName.ofClaim(claim)), hold.node())));
+                                new UnavailablePassthroughReplicas.Copy(claim.node(), SniName.ofClaim(claim)),
+                                hold.node())));
         return waiting;
     }
 

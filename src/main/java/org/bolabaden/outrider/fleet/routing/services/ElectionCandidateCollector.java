@@ -12,17 +12,17 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.ContainerState;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
-import org.bolabaden.outrider.fleet.gone.MissingServiceReason;
 import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
 import org.bolabaden.outrider.fleet.gone.MissingServiceNotice;
+import org.bolabaden.outrider.fleet.gone.MissingServiceReason;
 import org.bolabaden.outrider.fleet.gone.StoredRouteClaimKey;
-import org.bolabaden.outrider.fleet.holder.ApplicationId;
 import org.bolabaden.outrider.fleet.holder.ApplicationCopyId;
+import org.bolabaden.outrider.fleet.holder.ApplicationId;
 import org.bolabaden.outrider.fleet.holder.ElectionCandidate;
 import org.bolabaden.outrider.fleet.holder.ElectionCandidates;
+import org.bolabaden.outrider.fleet.holder.LocalCopyInfo;
 import org.bolabaden.outrider.fleet.holder.RouteHolderElection;
 import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
-import org.bolabaden.outrider.fleet.holder.LocalCopyInfo;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
@@ -49,8 +49,9 @@ public record ElectionCandidateCollector(
     /** Returns the contenders for all ports, and for the hosts that have a holder or ask for one. */
     public ElectionCandidates all(RouteHolderLedger known, boolean dockerRead, boolean traefikRead) {
         List<Claim> asking = asking().toList();
-        Set<String> hosts =
-                known.holders().keySet().stream().map(PortOrHostName::host).collect(Collectors.toCollection(HashSet::new));
+        Set<String> hosts = known.holders().keySet().stream()
+                .map(PortOrHostName::host)
+                .collect(Collectors.toCollection(HashSet::new));
         asking.stream()
                 .filter(claim -> claim.copies().takesTurns())
                 .forEach(claim -> hosts.add(claim.host().text()));
@@ -122,11 +123,11 @@ public record ElectionCandidateCollector(
         Optional<Instant> ended =
                 stopped.or(() -> Optional.ofNullable(nodes.dead().get(node)));
         Optional<ContainerStates> own = node.equals(self) ? docker : Optional.empty();
-        boolean over =
-                missing.filter(one -> one.absence() == MissingServiceReason.REMOVED).isPresent()
-                        || (ended.isPresent() && gone.hasForgotten(node, name))
-                        || own.filter(states -> states.isOfOneOff(name.asker(), name.host()))
-                                .isPresent();
+        boolean over = missing.filter(one -> one.absence() == MissingServiceReason.REMOVED)
+                        .isPresent()
+                || (ended.isPresent() && gone.hasForgotten(node, name))
+                || own.filter(states -> states.isOfOneOff(name.asker(), name.host()))
+                        .isPresent();
         ElectionCandidate.Presence presence =
                 stopped.isPresent() ? ElectionCandidate.Presence.STOPPED : ElectionCandidate.Presence.RUNS;
         return new ElectionCandidate(
@@ -163,7 +164,8 @@ public record ElectionCandidateCollector(
         return stopped.isEmpty()
                 ? Set.of()
                 : asking().filter(claim -> claim.node().equals(self) && stopped.contains(claim.id()))
-                        .filter(claim -> decision.remembers(claim.place(), new ApplicationCopyId(self, ApplicationId.of(claim))))
+                        .filter(claim ->
+                                decision.remembers(claim.place(), new ApplicationCopyId(self, ApplicationId.of(claim))))
                         .map(Claim::id)
                         .collect(Collectors.toSet());
     }

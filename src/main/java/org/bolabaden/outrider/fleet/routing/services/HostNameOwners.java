@@ -12,18 +12,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
 import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
-import org.bolabaden.outrider.fleet.holder.ApplicationId;
-import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
 import org.bolabaden.outrider.fleet.holder.ApplicationCopyId;
+import org.bolabaden.outrider.fleet.holder.ApplicationId;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
+import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
-import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
+import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
@@ -37,7 +37,9 @@ import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
  * @param waiting the open passed names that wait for a stopped owner with a guard, each with that owner's node
  */
 public record HostNameOwners(
-        Map<Claim, AdvertisedRoute> routes, HostNameOwnership ownership, Map<UnavailablePassthroughReplicas.Copy, NodeName> waiting) {
+        Map<Claim, AdvertisedRoute> routes,
+        HostNameOwnership ownership,
+        Map<UnavailablePassthroughReplicas.Copy, NodeName> waiting) {
 
     /**
      * Lets the claims of both kinds compete. A router takes no part if it was removed over ten minutes ago and the ledger does not
@@ -75,7 +77,8 @@ public record HostNameOwners(
         HostNameOwnership decided = owners.of(competing);
         refused.removeIf(refusal -> !refusal.claim().runs());
         refused.addAll(decided.refused());
-        return new HostNameOwners(claims.routes(), new HostNameOwnership(decided.served(), refused), guarded.waiting(claims.all()));
+        return new HostNameOwners(
+                claims.routes(), new HostNameOwnership(decided.served(), refused), guarded.waiting(claims.all()));
     }
 
     private static Optional<RejectedHostNameClaim> secondCopy(

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -61,7 +61,8 @@ public record PassthroughService(Service service, PassthroughReplicas copies) {
                 })
                 .toList();
         return new PassthroughService(
-                Service.ofContainers(name, ServicesYamlSection.TCP, OptionalInt.of(port), backends, copies.setting()), copies);
+                Service.ofContainers(name, ServicesYamlSection.TCP, OptionalInt.of(port), backends, copies.setting()),
+                copies);
     }
 
     /** Returns each backend with the state of its copy. */

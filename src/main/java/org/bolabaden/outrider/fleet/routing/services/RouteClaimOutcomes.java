@@ -13,12 +13,12 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
 import org.bolabaden.outrider.fleet.gone.GoneServicesEvaluation;
 import org.bolabaden.outrider.fleet.gone.RouteClaimOutcome;
-import org.bolabaden.outrider.fleet.holder.ApplicationId;
 import org.bolabaden.outrider.fleet.holder.ApplicationCopyId;
+import org.bolabaden.outrider.fleet.holder.ApplicationId;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
@@ -83,7 +83,8 @@ public final class RouteClaimOutcomes {
      */
     public GoneServicesEvaluation.Input input(
             FleetRouteClaims claims, Registry files, Drains drains, Set<NodeName> unanswered) {
-        HostNameOwnershipRules rules = new HostNameOwnershipRules(files, state.known().nodes());
+        HostNameOwnershipRules rules =
+                new HostNameOwnershipRules(files, state.known().nodes());
         Set<ServiceName> taken =
                 new HashSet<>(state.running().registry().services().keySet());
         taken.addAll(passed.values());
@@ -102,7 +103,8 @@ public final class RouteClaimOutcomes {
 
     private boolean isRefused(Claim claim) {
         if (claim.isPassed()) {
-            return owners.waiting().containsKey(new UnavailablePassthroughReplicas.Copy(claim.node(), SniName.ofClaim(claim)))
+            return owners.waiting()
+                            .containsKey(new UnavailablePassthroughReplicas.Copy(claim.node(), SniName.ofClaim(claim)))
                     || holdings.refusal(claim.place(), new ApplicationCopyId(claim.node(), ApplicationId.of(claim)))
                             .isPresent();
         }

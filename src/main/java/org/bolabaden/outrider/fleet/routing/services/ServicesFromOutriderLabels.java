@@ -19,8 +19,8 @@ import org.bolabaden.outrider.fleet.docker.services.TcpLabelConflict;
 import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.Claim;
-import org.bolabaden.outrider.fleet.ownership.ImplicitReplicaPool;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
+import org.bolabaden.outrider.fleet.ownership.ImplicitReplicaPool;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 
 /**

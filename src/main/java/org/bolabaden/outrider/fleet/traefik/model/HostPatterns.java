@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /** Finds the patterns of hosts in a rule, and narrows a rule to one of them. Pure. */
 public final class HostPatterns {
@@ -99,7 +99,11 @@ public final class HostPatterns {
     }
 
     private static Rule joined(
-            List<Rule> parts, HostNameOrWildcard pattern, Rule neutral, Rule deciding, Function<List<Rule>, Rule> join) {
+            List<Rule> parts,
+            HostNameOrWildcard pattern,
+            Rule neutral,
+            Rule deciding,
+            Function<List<Rule>, Rule> join) {
         List<Rule> left = parts.stream()
                 .map(part -> remainder(part, pattern))
                 .filter(part -> !part.equals(neutral))

@@ -117,7 +117,8 @@ public record Router(
     public String errors() {
         String errors = String.join("; ", definition.at("error").texts());
         // An error about a rule may quote a single value of it, which TraefikRuleRedactor would not recognise.
-        if (ABOUT_A_RULE.matcher(errors).find() && !TraefikRuleRedactor.of(ruleText()).equals(ruleText())) {
+        if (ABOUT_A_RULE.matcher(errors).find()
+                && !TraefikRuleRedactor.of(ruleText()).equals(ruleText())) {
             return "its rule is invalid";
         }
         return QUOTED_LOGIN.matcher(errors).replaceFirst("$1");

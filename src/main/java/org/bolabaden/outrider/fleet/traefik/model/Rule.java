@@ -179,6 +179,8 @@ public sealed interface Rule {
 
     /** Returns true if the rule looks at anything but host and path. */
     default boolean usesMoreThanHostAndPath() {
-        return matchers().anyMatch(matcher -> !RuleMatcherEvaluator.isOfHost(matcher) && !RuleMatcherEvaluator.isOfPath(matcher));
+        return matchers()
+                .anyMatch(
+                        matcher -> !RuleMatcherEvaluator.isOfHost(matcher) && !RuleMatcherEvaluator.isOfPath(matcher));
     }
 }

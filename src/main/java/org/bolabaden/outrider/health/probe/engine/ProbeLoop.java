@@ -55,7 +55,12 @@ final class ProbeLoop implements Runnable {
     private volatile CheckSockets sockets;
     private long lastAwake;
 
-    ProbeLoop(ProbeSettings settings, ProbeThreadPools workers, ProbeListener listener, ProbeCounters counters, EventSink events)
+    ProbeLoop(
+            ProbeSettings settings,
+            ProbeThreadPools workers,
+            ProbeListener listener,
+            ProbeCounters counters,
+            EventSink events)
             throws IOException {
         this.workers = workers.tls();
         this.tls = new TlsContexts(settings.tls());
@@ -85,7 +90,8 @@ final class ProbeLoop implements Runnable {
                 new ResourceLimitReporter(events, counters, shortage));
     }
 
-    private Resolver resolver(ProbeThreadPools workers, NameService names, FileDescriptorShortage shortage, Resolver.Moves moves) {
+    private Resolver resolver(
+            ProbeThreadPools workers, NameService names, FileDescriptorShortage shortage, Resolver.Moves moves) {
         return new Resolver(names, shortage, workers.lookups(), workers.patient(), this::post, System::nanoTime, moves);
     }
 

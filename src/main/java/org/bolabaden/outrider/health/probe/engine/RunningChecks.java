@@ -38,8 +38,8 @@ final class RunningChecks {
         int budget = FileDescriptorBudget.ofThisProcess();
         this.sockets = new ConcurrencyLimit(Math.min(maxConcurrent, budget));
         this.fewDescriptors = budget < maxConcurrent
-                ? Optional.of("health checks are delayed: the open-files limit (ulimit -n)"
-                        + " allows " + budget + " checks at once, and more are due")
+                ? Optional.of("health checks are delayed: the open-files limit (ulimit -n)" + " allows " + budget
+                        + " checks at once, and more are due")
                 : Optional.empty();
         this.loop = loop;
         this.deadlines = deadlines;
@@ -195,8 +195,8 @@ final class RunningChecks {
     private void refused(ScheduledCheck target, IOException e) {
         long now = loop.now();
         sockets.refused(target, now);
-        limits.outOfDescriptors("health checks are delayed, because Outrider cannot open a"
-                + " socket: " + e.getMessage(), now);
+        limits.outOfDescriptors(
+                "health checks are delayed, because Outrider cannot open a" + " socket: " + e.getMessage(), now);
     }
 
     private void begun(DeadlineTask underWay, long opened) {

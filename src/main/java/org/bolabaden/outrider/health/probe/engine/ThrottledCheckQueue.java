@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
-import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.health.probe.CheckThrottlePolicy.Urgency;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +68,8 @@ final class ThrottledCheckQueue {
                 ScheduledCheck target = lane.getValue().removeFirst();
                 underWay.add(target);
                 connecting.put(target, now);
-                long pause = budget.spend(TraefikProbeRateLimiter.Cost.HANDSHAKE).toNanos();
+                long pause =
+                        budget.spend(TraefikProbeRateLimiter.Cost.HANDSHAKE).toNanos();
                 nextTurn = nextTurn - now > 0 ? nextTurn : now + pause;
                 return target;
             }

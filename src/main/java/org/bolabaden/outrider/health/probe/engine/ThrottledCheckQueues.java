@@ -3,8 +3,8 @@ package org.bolabaden.outrider.health.probe.engine;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.health.probe.CheckThrottlePolicy;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 
 /** Keeps a {@link ThrottledCheckQueue} for each edge that has checks waiting or under way. Confined to the loop's thread. */
 final class ThrottledCheckQueues {
@@ -12,7 +12,8 @@ final class ThrottledCheckQueues {
 
     /** Queues a due check at its edge. */
     void add(ScheduledCheck target, CheckThrottlePolicy charge, long now) {
-        ThrottledCheckQueue queue = queues.computeIfAbsent(charge.budget(), budget -> new ThrottledCheckQueue(budget, now));
+        ThrottledCheckQueue queue =
+                queues.computeIfAbsent(charge.budget(), budget -> new ThrottledCheckQueue(budget, now));
         if (!queue.equals(target.edge)) {
             remove(target);
         }

@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.bolabaden.outrider.health.sentinel.decision.Failover.Kind;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
-import org.bolabaden.outrider.health.sentinel.decision.Failover.Kind;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -66,7 +66,10 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
     }
 
     private FailoverHistory heard(
-            SentinelUpdate.Heard heard, SentinelEvent.OfMaster event, TrackedMaster followed, LastPrimaryDecision primary) {
+            SentinelUpdate.Heard heard,
+            SentinelEvent.OfMaster event,
+            TrackedMaster followed,
+            LastPrimaryDecision primary) {
         String by = heard.sentinel().toString();
         Instant at = heard.at();
         return switch (event) {

@@ -2,9 +2,9 @@ package org.bolabaden.outrider.health.sentinel.decision;
 
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 import org.bolabaden.outrider.health.sentinel.decision.FailoverInput.Named;
 import org.bolabaden.outrider.health.sentinel.decision.FailoverInput.Voted;
+import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**

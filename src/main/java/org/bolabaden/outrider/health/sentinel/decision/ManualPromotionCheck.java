@@ -2,8 +2,8 @@ package org.bolabaden.outrider.health.sentinel.decision;
 
 import java.time.Duration;
 import java.util.Optional;
-import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.decision.FailoverInput.Named;
+import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**

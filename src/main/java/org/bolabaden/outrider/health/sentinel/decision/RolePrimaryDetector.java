@@ -112,8 +112,9 @@ public record RolePrimaryDetector(
         }
         BackendId backend = followed.listed().get(present.get());
         return backend == null
-                ? new Primary.Withheld(standing.since(), present.get() + " was the primary, but is no"
-                        + " longer a backend of the service")
+                ? new Primary.Withheld(
+                        standing.since(),
+                        present.get() + " was the primary, but is no" + " longer a backend of the service")
                 : new Primary.Offered(backend, standing.since(), Optional.empty(), standing.proof());
     }
 

@@ -36,7 +36,8 @@ public record SavedPrimary(ServiceName service, String source, LastPrimaryDecisi
 
     static String source(PrimaryDetector detector) {
         return switch (detector) {
-            case SentinelPrimaryDetector tracker -> bySentinels(tracker.followed().master());
+            case SentinelPrimaryDetector tracker ->
+                bySentinels(tracker.followed().master());
             case RolePrimaryDetector _ -> BY_ROLE;
             case StaticPrimaryDetector _ -> "by hand";
         };

@@ -59,7 +59,8 @@ public record SentinelPrimaryDetector(
 
     @Override
     public SentinelPrimaryDetector adopting(Set<BackendId> ready) {
-        return new SentinelPrimaryDetector(followed, standing, reports, ruling, majorityAt, isolated, cutOff, ready, timeline);
+        return new SentinelPrimaryDetector(
+                followed, standing, reports, ruling, majorityAt, isolated, cutOff, ready, timeline);
     }
 
     /**
@@ -68,7 +69,8 @@ public record SentinelPrimaryDetector(
      */
     public SentinelPrimaryDetector following(TrackedMaster other) {
         if (!other.master().equals(followed.master())) {
-            return begin(other, LastPrimaryDecision.NONE, timeline, reports.at()).adopting(ready());
+            return begin(other, LastPrimaryDecision.NONE, timeline, reports.at())
+                    .adopting(ready());
         }
         return new SentinelPrimaryDetector(
                 other, standing, reports.counted(other), ruling, majorityAt, isolated, cutOff, serving, timeline);
@@ -169,7 +171,8 @@ public record SentinelPrimaryDetector(
     }
 
     /** Returns the tracker after one more signal, decided by the given rules instead of {@link FailoverRules}. */
-    SentinelPrimaryDetector next(SentinelUpdate signal, BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> rules) {
+    SentinelPrimaryDetector next(
+            SentinelUpdate signal, BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> rules) {
         SentinelReports updated = reports.after(signal, followed);
         SentinelReports compared = input(updated)
                 .named()

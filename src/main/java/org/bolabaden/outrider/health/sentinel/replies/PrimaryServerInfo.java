@@ -15,8 +15,8 @@ public record PrimaryServerInfo(
         Optional<ServerInfo> info,
         Optional<AttachedReplicas> replicas,
         WriteRefusalConditions limits) {
-    public static final PrimaryServerInfo NONE =
-            new PrimaryServerInfo(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), WriteRefusalConditions.NONE);
+    public static final PrimaryServerInfo NONE = new PrimaryServerInfo(
+            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), WriteRefusalConditions.NONE);
 
     public PrimaryServerInfo withMinReplicas(Optional<MinReplicas> found) {
         return new PrimaryServerInfo(found, snapshots, info, replicas, limits);

@@ -48,7 +48,8 @@ final class SentinelRisks {
                 missing.stream(),
                 known.primary()
                         .map(this::ofWorking)
-                        .orElseGet(() -> explained ? Stream.empty() : new StalledFailoverDiagnosis(known).risk().stream()));
+                        .orElseGet(() ->
+                                explained ? Stream.empty() : new StalledFailoverDiagnosis(known).risk().stream()));
     }
 
     private Stream<FailoverRisk> missing() {

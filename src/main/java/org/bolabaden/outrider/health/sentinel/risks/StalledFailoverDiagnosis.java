@@ -79,7 +79,8 @@ record StalledFailoverDiagnosis(FailoverReadiness known) {
     }
 
     private Optional<Obstacle> tooFewVotes(SentinelReadinessInfo said) {
-        int votes = Math.min(known.sentinelsThat(SentinelReadinessInfo::lacksPrimary).size(), reached(said));
+        int votes = Math.min(
+                known.sentinelsThat(SentinelReadinessInfo::lacksPrimary).size(), reached(said));
         if (votes >= said.quorum()) {
             return Optional.empty();
         }

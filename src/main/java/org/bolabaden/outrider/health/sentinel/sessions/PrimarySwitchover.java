@@ -13,9 +13,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.ReplyParser;
-import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -264,7 +264,8 @@ public final class PrimarySwitchover {
     }
 
     private <T> T use(Endpoint server, Function<RedisConnection, Future<T>> what) throws Failed, InterruptedException {
-        return await(connector.use(RolePollingSessions.place(watch.source(), server).orElseThrow(), what));
+        return await(
+                connector.use(RolePollingSessions.place(watch.source(), server).orElseThrow(), what));
     }
 
     private static <T> T await(CompletionStage<T> answer) throws Failed, InterruptedException {

@@ -13,8 +13,8 @@ import org.bolabaden.outrider.support.redis.ConnectionError;
 import org.bolabaden.outrider.support.redis.ConnectionTarget;
 import org.bolabaden.outrider.support.redis.RedisConnection;
 import org.bolabaden.outrider.support.redis.RedisConnector;
-import org.bolabaden.outrider.support.redis.RedisProtocolException;
 import org.bolabaden.outrider.support.redis.RedisErrorReplyException;
+import org.bolabaden.outrider.support.redis.RedisProtocolException;
 import org.bolabaden.outrider.support.redis.Reply;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +63,8 @@ final class RolePollingSession {
     private boolean closed;
     private @Nullable PrimaryInfoPoller questions;
 
-    RolePollingSession(ConnectionTarget place, RedisConnector dialer, InstantSource clock, RolePollingSessions listener) {
+    RolePollingSession(
+            ConnectionTarget place, RedisConnector dialer, InstantSource clock, RolePollingSessions listener) {
         this.place = place;
         this.dialer = dialer;
         this.clock = clock;

@@ -22,10 +22,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
-import org.bolabaden.outrider.health.sentinel.replies.PrimaryServerInfo;
 import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
+import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
+import org.bolabaden.outrider.health.sentinel.replies.PrimaryServerInfo;
 import org.bolabaden.outrider.support.internals.VertxLoops;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
@@ -89,8 +89,8 @@ public class SentinelConnector implements InboundConnector {
                 host -> addresses.require(
                         host, HostResolver.Lookup.ofTheMachine().of(host)),
                 clock);
-        RedisConnector dialer =
-                new RedisConnector(loop.owner(), fileWorkers, names, LARGEST_ANSWER, new PasswordlessServerReporter(events));
+        RedisConnector dialer = new RedisConnector(
+                loop.owner(), fileWorkers, names, LARGEST_ANSWER, new PasswordlessServerReporter(events));
         sessions = new Sessions(
                 dialer,
                 new SentinelSessions(dialer, names, buffer, clock, events),

@@ -22,8 +22,8 @@ import org.bolabaden.outrider.support.redis.ConnectionError;
 import org.bolabaden.outrider.support.redis.ConnectionTarget;
 import org.bolabaden.outrider.support.redis.RedisConnection;
 import org.bolabaden.outrider.support.redis.RedisConnector;
-import org.bolabaden.outrider.support.redis.RedisProtocolException;
 import org.bolabaden.outrider.support.redis.RedisErrorReplyException;
+import org.bolabaden.outrider.support.redis.RedisProtocolException;
 import org.bolabaden.outrider.support.redis.Reply;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
@@ -172,7 +172,8 @@ final class SentinelSession {
 
     /** Handles a failed subscription. If the login lacks the permission, the Sentinel is still asked every second. */
     private void notSubscribed(int own, Throwable fault) {
-        if (!(fault instanceof RedisErrorReplyException refused) || !refused.code().equals("NOPERM")) {
+        if (!(fault instanceof RedisErrorReplyException refused)
+                || !refused.code().equals("NOPERM")) {
             lost(own, fault);
         } else if (own == generation) {
             subscriptionRefused = true;
@@ -364,7 +365,8 @@ final class SentinelSession {
         replicas.ask(link, master, seen.get(), ReplyParser.number(fields, "num-slaves"))
                 .onSuccess(watched -> {
                     if (own == generation) {
-                        listener.learned(this, master, SentinelReadinessInfo.of(seen.get(), fields, peers, watched, tilt));
+                        listener.learned(
+                                this, master, SentinelReadinessInfo.of(seen.get(), fields, peers, watched, tilt));
                     }
                 });
     }

@@ -6,10 +6,10 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
 import org.bolabaden.outrider.health.sentinel.replies.MasterView;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
-import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**

@@ -32,8 +32,8 @@ public record BackendTrafficDetails(
     static Source of(QueryableStages stages) {
         Peers fleet = stages.peers().fleet();
         ServiceContainers own = stages.discovery().view().serviceContainers();
-        BackendRequestFailures failing =
-                new BackendRequestFailures(stages.verdict().latest().map(Verdict::causes).orElse(List.of()));
+        BackendRequestFailures failing = new BackendRequestFailures(
+                stages.verdict().latest().map(Verdict::causes).orElse(List.of()));
         return (backend, serving) -> {
             Optional<NodeReport> report = fleet.of(backend.node()).flatMap(Peer::view);
             ServiceContainers runs =

@@ -12,8 +12,8 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.ServiceLabelComparison;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
+import org.bolabaden.outrider.fleet.discovery.ServiceLabelComparison;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniRouteStatus;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.stages.QueryableStages;
@@ -170,8 +170,8 @@ public final class DiscoveredJson {
                                 stages.discovery().view().notReached().stream()
                                         .map(one -> new Home(one.container(), one.label(), one.reason())),
                                 status.home().stream()
-                                        .map(home ->
-                                                new Home(home.router(), TraefikRuleRedactor.of(home.rule()), home.reason())))
+                                        .map(home -> new Home(
+                                                home.router(), TraefikRuleRedactor.of(home.rule()), home.reason())))
                         .distinct()
                         .toList(),
                 status.on() ? applications(stages) : List.of(),

@@ -5,9 +5,9 @@ import java.net.InetAddress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
 import org.bolabaden.outrider.apply.dns.RecordSetPlan;
+import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 
 /** This node's public DNS records as JSON. This is public API: change it only on purpose. */

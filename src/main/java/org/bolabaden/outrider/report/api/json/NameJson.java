@@ -13,10 +13,10 @@ import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.frontdoor.DnsPresenceCheck;
 import org.bolabaden.outrider.report.stages.NodeStateWithVerdict;
 import org.bolabaden.outrider.report.stages.QueryableStages;
-import org.bolabaden.outrider.report.verdict.TracedRequestTarget;
 import org.bolabaden.outrider.report.verdict.RequestPathTracer;
 import org.bolabaden.outrider.report.verdict.ServiceHostNameIndex;
 import org.bolabaden.outrider.report.verdict.StepResult;
+import org.bolabaden.outrider.report.verdict.TracedRequestTarget;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -63,7 +63,11 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
         NodeStateWithVerdict judged = stages.verdict().judge();
         Optional<PassthroughService> passed = ServiceLookup.passed(asked, stages);
         if (passed.isPresent()) {
-            return of(passed.get().copies().name().host(), Optional.of(TracedRequestTarget.of(passed.get())), judged, stages);
+            return of(
+                    passed.get().copies().name().host(),
+                    Optional.of(TracedRequestTarget.of(passed.get())),
+                    judged,
+                    stages);
         }
         ServicePlan plan;
         try {
@@ -82,7 +86,8 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
         String host = (isOneOfItsHosts
                         ? Optional.of(typed)
                         : route.map(DiscoveredRoute::askedName)
-                                .or(() -> ServiceHostNameIndex.of(plan.service()).findFirst()))
+                                .or(() ->
+                                        ServiceHostNameIndex.of(plan.service()).findFirst()))
                 .orElseThrow(() ->
                         new NotFoundException("the service " + plan.service().name() + " has no host name"));
         return of(host, Optional.of(TracedRequestTarget.of(plan, judged.state())), judged, stages);

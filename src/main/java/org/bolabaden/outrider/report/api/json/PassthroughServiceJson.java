@@ -76,7 +76,8 @@ final class PassthroughServiceJson {
                 details.failing());
     }
 
-    private static ServiceJson.Backend backend(Backend backend, PassthroughReplicas.Copy copy, BackendTrafficDetails details) {
+    private static ServiceJson.Backend backend(
+            Backend backend, PassthroughReplicas.Copy copy, BackendTrafficDetails details) {
         boolean up = copy.status() == BackendVerdict.Status.UP;
         int weight = backend.weight().value();
         return new ServiceJson.Backend(

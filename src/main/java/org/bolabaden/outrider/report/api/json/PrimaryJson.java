@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.sentinel.PrimaryStatus;
-import org.bolabaden.outrider.health.sentinel.replies.Epoch;
-import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
-import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.health.sentinel.decision.Primary.Offered;
 import org.bolabaden.outrider.health.sentinel.decision.Primary.Unknown;
 import org.bolabaden.outrider.health.sentinel.decision.Primary.Withheld;
+import org.bolabaden.outrider.health.sentinel.replies.Epoch;
+import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Primaries and their failovers as JSON. This is public API: change it only on purpose. */

@@ -54,7 +54,9 @@ final class HttpPost {
         if (status == TOO_MANY) {
             return DeliveryOutcome.Failure.LIMITED;
         }
-        return status >= 500 || status == TARGETS_FAILED ? DeliveryOutcome.Failure.SERVER_ERROR : DeliveryOutcome.Failure.REFUSED;
+        return status >= 500 || status == TARGETS_FAILED
+                ? DeliveryOutcome.Failure.SERVER_ERROR
+                : DeliveryOutcome.Failure.REFUSED;
     }
 
     /** Returns a failure in place of a 2xx that no messaging service gives for a message that it has taken. */

@@ -90,7 +90,8 @@ public final class MessageSender {
                 clean.startsWith("HTTP ") ? ProgramOutputRedactor.ofAny().shown(clean) : clean, LONGEST_TOLD);
     }
 
-    private DeliveryOutcome attempt(IdempotentMessage delivery, NotificationReceiver receiver, ReceiverSecretReader secrets, Duration within)
+    private DeliveryOutcome attempt(
+            IdempotentMessage delivery, NotificationReceiver receiver, ReceiverSecretReader secrets, Duration within)
             throws InterruptedException {
         try {
             DeliveryOutcome outcome = VertxHttpClient.await(send(delivery, receiver, secrets), within);
@@ -102,7 +103,8 @@ public final class MessageSender {
         }
     }
 
-    private Future<DeliveryOutcome> send(IdempotentMessage delivery, NotificationReceiver receiver, ReceiverSecretReader secrets)
+    private Future<DeliveryOutcome> send(
+            IdempotentMessage delivery, NotificationReceiver receiver, ReceiverSecretReader secrets)
             throws IOException {
         Message message = delivery.message();
         return switch (receiver.target()) {
@@ -112,7 +114,8 @@ public final class MessageSender {
                 http.send(MessagingServiceRequest.toDiscord(message, secrets.url(discord.url())), receiver.ca());
             case Slack slack ->
                 http.send(
-                        MessagingServiceRequest.post(secrets.url(slack.url()), Map.of(), SlackBody.of(message)), receiver.ca());
+                        MessagingServiceRequest.post(secrets.url(slack.url()), Map.of(), SlackBody.of(message)),
+                        receiver.ca());
             case NotificationReceiver.Channel channel ->
                 http.send(MessagingServiceRequest.of(delivery, channel, receiver.pace(), secrets), receiver.ca())
                         .map(outcome -> channel.service() == NotificationReceiver.Messenger.APPRISE
@@ -122,7 +125,8 @@ public final class MessageSender {
         };
     }
 
-    private Future<DeliveryOutcome> webhook(Message message, NotificationReceiver receiver, Webhook hook, ReceiverSecretReader secrets)
+    private Future<DeliveryOutcome> webhook(
+            Message message, NotificationReceiver receiver, Webhook hook, ReceiverSecretReader secrets)
             throws IOException {
         String body = WebhookBody.of(message);
         Map<String, String> headers = new LinkedHashMap<>();
@@ -142,7 +146,8 @@ public final class MessageSender {
     /**
      * Publishes to ntfy. The topic is the last segment of the URL's path, and the JSON is posted to the path above it.
      */
-    private Future<DeliveryOutcome> ntfy(Message message, NotificationReceiver receiver, Ntfy ntfy, ReceiverSecretReader secrets)
+    private Future<DeliveryOutcome> ntfy(
+            Message message, NotificationReceiver receiver, Ntfy ntfy, ReceiverSecretReader secrets)
             throws IOException {
         URI url = secrets.url(ntfy.url());
         String path = url.getPath() == null ? "" : url.getPath();
@@ -158,6 +163,7 @@ public final class MessageSender {
                         "Bearer " + secrets.secret(ntfy.tokenFile().get()))
                 : Map.of();
         URI publish = url.resolve(path.substring(0, slash + 1));
-        return http.send(MessagingServiceRequest.post(publish, headers, NtfyBody.of(message, ntfy, topic)), receiver.ca());
+        return http.send(
+                MessagingServiceRequest.post(publish, headers, NtfyBody.of(message, ntfy, topic)), receiver.ca());
     }
 }

@@ -31,7 +31,8 @@ final class ReceiverFingerprint {
         }
         try {
             String place = target.kind() + " " + place(target, new ReceiverSecretReader());
-            return Optional.of(hash.of(List.of(place), () -> PeerHmacKey.of(place).fingerprint()));
+            return Optional.of(
+                    hash.of(List.of(place), () -> PeerHmacKey.of(place).fingerprint()));
         } catch (IOException unreadable) {
             return Optional.empty();
         }

@@ -222,7 +222,8 @@ final class ReceiverWorker implements AutoCloseable {
         if (message.items().isEmpty() && message.missed() == 0) {
             return;
         }
-        IdempotentMessage delivery = undelivered.map(last -> last.retry(message)).orElseGet(() -> IdempotentMessage.first(message));
+        IdempotentMessage delivery =
+                undelivered.map(last -> last.retry(message)).orElseGet(() -> IdempotentMessage.first(message));
         switch (sender.deliver(delivery, followed)) {
             case DeliveryOutcome.Delivered taken -> {
                 markDelivered(message);

@@ -89,7 +89,8 @@ final class SmtpSender {
             case NONE -> config.setStarttls(StartTLSOptions.DISABLED);
         }
         config.setHostnameVerificationAlgorithm("HTTPS")
-                .setSslEngineOptions(new ExpectedHostnameVerification(how.server().host()));
+                .setSslEngineOptions(
+                        new ExpectedHostnameVerification(how.server().host()));
         if (how.login().isPresent()) {
             LoginCredentials login = how.login().get();
             config.setUsername(login.user().orElseThrow()).setPassword(secrets.secret(login.passwordFile()));

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.traefik.AcmeOrderChallengeRouters;
 import org.bolabaden.outrider.fleet.traefik.AcmeChallengeReachability;
 import org.bolabaden.outrider.fleet.traefik.AcmeChallengeRelayRouters;
+import org.bolabaden.outrider.fleet.traefik.AcmeOrderChallengeRouters;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -114,7 +114,8 @@ class ChallengeThroughTraefikTest {
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> !visits(traefik).getFirst().startsWith("404"));
             List<String> before = visits(traefik);
-            AcmeChallengeReachability path = new AcmeChallengeReachability(NodeSettings.Traefik.DEFAULT, running(traefik), false);
+            AcmeChallengeReachability path =
+                    new AcmeChallengeReachability(NodeSettings.Traefik.DEFAULT, running(traefik), false);
             listener.answerFor(Map.of(HOST, "account"), path);
             listener.listen(at);
 
@@ -157,12 +158,14 @@ class ChallengeThroughTraefikTest {
                                 """)
                         .start()) {
             traefik.awaitRouter("shop");
-            AcmeChallengeReachability path = new AcmeChallengeReachability(NodeSettings.Traefik.DEFAULT, running(traefik), false);
+            AcmeChallengeReachability path =
+                    new AcmeChallengeReachability(NodeSettings.Traefik.DEFAULT, running(traefik), false);
             List<Path> rendered = List.of(traefik.provided().resolve("outrider.yaml"));
             listener.answerFor(Map.of(HOST, "account"), path);
             listener.listen(at);
 
-            StartedFiles.WRITER.keep(rendered, new AcmeOrderChallengeRouters(path, List.of(HOST), at, true, List.of(NODE)));
+            StartedFiles.WRITER.keep(
+                    rendered, new AcmeOrderChallengeRouters(path, List.of(HOST), at, true, List.of(NODE)));
 
             await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(
@@ -172,7 +175,8 @@ class ChallengeThroughTraefikTest {
             assertThat(from(NODE, traefik, "/cart")).endsWith("401");
             assertThat(from(NODE, traefik, "/cart", "-u", "ada:password")).endsWith("418");
 
-            StartedFiles.WRITER.keep(rendered, new AcmeOrderChallengeRouters(path, List.of(HOST), at, false, List.of(NODE)));
+            StartedFiles.WRITER.keep(
+                    rendered, new AcmeOrderChallengeRouters(path, List.of(HOST), at, false, List.of(NODE)));
 
             assertThat(from(VISITOR, traefik, "/cart", "-L", "-u", "ada:password"))
                     .endsWith("418");

@@ -63,7 +63,8 @@ final class LetsEncryptModel {
         moved.put(certificate.fingerprint(), new RenewalWindow(now.minusSeconds(3_600), now));
     }
 
-    CertificateMetadata order(NodeName account, CertificateDomains names, Optional<CertificateMetadata> replaces, Instant now)
+    CertificateMetadata order(
+            NodeName account, CertificateDomains names, Optional<CertificateMetadata> replaces, Instant now)
             throws OrderException {
         boolean exempt = replaces.filter(old -> old.origin().node().equals(account))
                 .filter(old -> !replaced.contains(old.fingerprint()))

@@ -246,8 +246,8 @@ class OrderStageTest {
                 ApiConfigParser.Lists.EMPTY,
                 ApiConfigParser.Lists.EMPTY,
                 Optional.of(false));
-        node.traefik = Optional.of(
-                api.with(FileConfigParser.read("user.yaml", "http: {middlewares: {login: {basicAuth: {users: [a]}}}}")));
+        node.traefik = Optional.of(api.with(
+                FileConfigParser.read("user.yaml", "http: {middlewares: {login: {basicAuth: {users: [a]}}}}")));
         return node;
     }
 

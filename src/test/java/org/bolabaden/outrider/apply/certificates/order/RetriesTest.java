@@ -114,7 +114,8 @@ class RetriesTest {
         refuse("unauthorized");
         fleet.nodes.forEach(node -> node.selfTest = host -> {
             InetAddress next = InetAddress.ofLiteral("203.0.113." + authority.failedValidations.size() % 250);
-            return new Http01SelfTestResult(host, List.of(next), List.of(new Http01TokenFetcher.Miss(next, 403, false)));
+            return new Http01SelfTestResult(
+                    host, List.of(next), List.of(new Http01TokenFetcher.Miss(next, 403, false)));
         });
 
         fleet.run(Duration.ofDays(3));

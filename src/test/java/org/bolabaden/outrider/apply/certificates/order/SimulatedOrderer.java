@@ -84,7 +84,11 @@ final class SimulatedOrderer {
         held.merge(certificate.names(), certificate, BinaryOperator.maxBy(CertificateRanking.at(time(now))));
     }
 
-    void see(List<RequiredCertificate> wanted, List<CertificateMetadata> ofPeers, List<NodeOrderReport> peers, Instant now) {
+    void see(
+            List<RequiredCertificate> wanted,
+            List<CertificateMetadata> ofPeers,
+            List<NodeOrderReport> peers,
+            Instant now) {
         if (!cannotFetch) {
             ofPeers.forEach(certificate -> take(certificate, now));
         }

@@ -8,7 +8,8 @@ import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.junit.jupiter.api.Test;
 
 class CloudflareResponseParserTest {
-    private static final CloudflareCredentials SECRETS = new CloudflareCredentials("t0ken-of-the-zone", Optional.empty());
+    private static final CloudflareCredentials SECRETS =
+            new CloudflareCredentials("t0ken-of-the-zone", Optional.empty());
 
     private static String refusal(String body) {
         ZoneException refused = catchThrowableOfType(

@@ -2,9 +2,9 @@ package org.bolabaden.outrider.apply.dns.update;
 
 import java.util.List;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.DesiredRecords;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
+import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.ZonePlanner;
 
 /** One look of the product's keeper of records at a simulated zone. */

@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class TxtRecordClientTest {
     private static final TxtRecordClient.Text OURS = new TxtRecordClient.Text("_acme-challenge.example.org", "ours");
-    private static final TxtRecordClient.Text THEIRS = new TxtRecordClient.Text("_acme-challenge.example.org", "theirs");
+    private static final TxtRecordClient.Text THEIRS =
+            new TxtRecordClient.Text("_acme-challenge.example.org", "theirs");
 
     @TempDir
     Path directory;

@@ -74,7 +74,13 @@ class DesiredStateTest {
     private DesiredState desired(Plan plan, ServerMapping binding, Set<ServerRef> backups) {
         ActualState state = new ActualState(new WorkerInfo(1, "3.2", 1), actual, Map.of(), Map.of());
         return DesiredState.of(
-                plan, binding, state, backups::contains, Set.of(), new HealthCheckTypeDetector(), UserHaproxyConfig.NONE);
+                plan,
+                binding,
+                state,
+                backups::contains,
+                Set.of(),
+                new HealthCheckTypeDetector(),
+                UserHaproxyConfig.NONE);
     }
 
     private List<DesiredState.Pool> pools(Plan plan) {

@@ -28,7 +28,8 @@ record Candidates(Path directory) {
     private CandidateConfigFile of(String input, String output, String text, List<String> validate) {
         try {
             Path file = Files.writeString(directory.resolve("." + output + ".candidate"), text);
-            return new CandidateConfigFile(new Template(input, directory.resolve(output), validate, List.of()), file, text);
+            return new CandidateConfigFile(
+                    new Template(input, directory.resolve(output), validate, List.of()), file, text);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

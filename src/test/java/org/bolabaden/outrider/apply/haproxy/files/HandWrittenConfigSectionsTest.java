@@ -41,7 +41,8 @@ class HandWrittenConfigSectionsTest {
 
     @Test
     void aFileOfThePackageLosesNothing() {
-        assertThat(HandWrittenConfigSections.lost("# Debian\nglobal\n  chroot /x\ndefaults\n  errorfile 400 /e\n", RENDERED))
+        assertThat(HandWrittenConfigSections.lost(
+                        "# Debian\nglobal\n  chroot /x\ndefaults\n  errorfile 400 /e\n", RENDERED))
                 .isEmpty();
         assertThat(HandWrittenConfigSections.lost("", RENDERED)).isEmpty();
     }

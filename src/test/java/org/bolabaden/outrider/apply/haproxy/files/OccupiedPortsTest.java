@@ -15,12 +15,12 @@ import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.CheckModel;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.HopModel;
+import org.bolabaden.outrider.apply.render.model.HostRuleStyle;
 import org.bolabaden.outrider.apply.render.model.Ipv6Model;
 import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
 import org.bolabaden.outrider.apply.render.model.PoolModel;
 import org.bolabaden.outrider.apply.render.model.PreservedConfigModel;
 import org.bolabaden.outrider.apply.render.model.RoutersModel;
-import org.bolabaden.outrider.apply.render.model.HostRuleStyle;
 import org.bolabaden.outrider.apply.render.model.ServiceModel;
 import org.bolabaden.outrider.apply.render.model.SiteModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
@@ -127,7 +127,19 @@ class OccupiedPortsTest {
                 "node1",
                 haproxy,
                 new TraefikModel(
-                        "", "", "", false, true, "", true, 1, true, false, TraefikRouterPlan.OFFERED_MIDDLEWARES, "", ""),
+                        "",
+                        "",
+                        "",
+                        false,
+                        true,
+                        "",
+                        true,
+                        1,
+                        true,
+                        false,
+                        TraefikRouterPlan.OFFERED_MIDDLEWARES,
+                        "",
+                        ""),
                 List.of(),
                 List.of(service("redis", taken), service("mail", free)),
                 List.of(),

@@ -150,8 +150,8 @@ class FollowedHaproxyServicesTest {
         option httpchk; http-check send hdr Host master.example.org       | http  | REGULARLY | false
         option tcp-check; tcp-check expect string role:master             | tcp   | IN_DOUBT  | true
         """)
-    void aCheckIsCopiedOnlyIfItIsUnderstood(String lines, String type, FollowedHaproxyServer.Checking checking, boolean byRole)
-            throws Exception {
+    void aCheckIsCopiedOnlyIfItIsUnderstood(
+            String lines, String type, FollowedHaproxyServer.Checking checking, boolean byRole) throws Exception {
         Service service = followed(atFreePort(
                         "backend app\n " + lines.replace(';', '\n') + "\n server one 127.0.0.1:PORT check\n"))
                 .service(new ServiceName("app"))

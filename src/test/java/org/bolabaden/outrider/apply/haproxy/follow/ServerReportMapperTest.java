@@ -46,8 +46,7 @@ class ServerReportMapperTest {
                                 "server one 127.0.0.1:" + server.getLocalPort() + " check inter 300ms")
                         .frontend("in", "redis")
                         .start()) {
-            HaproxyServerReport between = new ServerReportMapper(
-                            when(haproxy, ref, "L7TOUT"), HaproxyCheckTimings.NONE)
+            HaproxyServerReport between = new ServerReportMapper(when(haproxy, ref, "L7TOUT"), HaproxyCheckTimings.NONE)
                     .of(ref, Optional.empty())
                     .orElseThrow();
 

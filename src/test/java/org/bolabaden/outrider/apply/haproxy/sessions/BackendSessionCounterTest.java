@@ -46,8 +46,10 @@ class BackendSessionCounterTest {
                         .masterWorker()
                         .start())) {
             MasterSocket master = new MasterSocket(driven.haproxy.masterSocket(), RuntimeSocket.DEFAULT_DEADLINE);
-            BackendSessionCounter all = new BackendSessionCounter(driven.haproxy.runtime(), Optional.of(master), driven.applier);
-            BackendSessionCounter present = new BackendSessionCounter(driven.haproxy.runtime(), Optional.empty(), driven.applier);
+            BackendSessionCounter all =
+                    new BackendSessionCounter(driven.haproxy.runtime(), Optional.of(master), driven.applier);
+            BackendSessionCounter present =
+                    new BackendSessionCounter(driven.haproxy.runtime(), Optional.empty(), driven.applier);
             driven.apply(Plans.service(SITE).ready("a", 1).maint("b", 2).plan(1));
             try (TcpClient before = new TcpClient(driven.haproxy.port("in"))) {
                 assertThat(before.answered("x")).isTrue();

@@ -93,7 +93,8 @@ class NonPrimarySessionCloserTest {
         TcpClient client = opened(new TcpClient(haproxy.port(REDIS)));
         assertThat(client.answered("before")).isTrue();
 
-        CurrentWorkerSessions.Found found = new CurrentWorkerSessions(haproxy.runtime()).cut(Set.of(REDIS), server -> true);
+        CurrentWorkerSessions.Found found =
+                new CurrentWorkerSessions(haproxy.runtime()).cut(Set.of(REDIS), server -> true);
 
         assertThat(found.sessions()).containsExactly(Map.entry(new ServerRef(REDIS, "a:1"), 1));
         eventually(() -> assertThat(client.ended()).isTrue());

@@ -67,7 +67,8 @@ class NewServerOptionsResolverTest {
                   server a.example.org:443 10.0.0.1:443 ssl verify required ca-file @system-ca sni str(a.example.org) verifyhost a.example.org
                 """);
 
-        assertThat(new NewServerOptionsResolver(servers, false, registered, registered.get("b.example.org:443"), "10.0.0.2")
+        assertThat(new NewServerOptionsResolver(
+                                servers, false, registered, registered.get("b.example.org:443"), "10.0.0.2")
                         .reach())
                 .isInstanceOf(ServerConnectionOptions.LikeNeighbours.class)
                 .hasToString("LikeNeighbours[options=ssl verify required ca-file @system-ca sni str(b.example.org)"

@@ -39,7 +39,13 @@ class ServerDiffTest {
 
     private final Map<ServerRef, ServerState> actual = new LinkedHashMap<>();
     private CommandConstraints quirks = new CommandConstraints(
-            Set.of(), ref -> true, server -> false, new OutriderOverrideTracker(false), ref -> false, ref -> false, Set.of());
+            Set.of(),
+            ref -> true,
+            server -> false,
+            new OutriderOverrideTracker(false),
+            ref -> false,
+            ref -> false,
+            Set.of());
 
     private ServerDiffTest found(ServerRef ref, Admin admin, int weight, int operational, int checkBits) {
         int bits =

@@ -16,14 +16,32 @@ import org.junit.jupiter.api.Test;
 class PassiveCheckSignalTest {
     private static final BackendId BACKEND = new BackendId(new ServiceName("a"), new Endpoint("h", 1));
     private static final ServerCounters BEFORE = new ServerCounters(
-            2, 10, 1_000, 5_000, 3, 4, 1, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, new ServerErrorStats(false, 5, 2, 0));
+            2,
+            10,
+            1_000,
+            5_000,
+            3,
+            4,
+            1,
+            HttpCounters.NONE,
+            ResponseTimeMovingAverage.NONE,
+            new ServerErrorStats(false, 5, 2, 0));
 
     @Test
     void risingConnectionErrorsTriggerACheck() {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
                         new ServerCounters(
-                                2, 11, 1_100, 5_500, 4, 4, 1, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE)))
+                                2,
+                                11,
+                                1_100,
+                                5_500,
+                                4,
+                                4,
+                                1,
+                                HttpCounters.NONE,
+                                ResponseTimeMovingAverage.NONE,
+                                ServerErrorStats.NONE)))
                 .contains(PassiveCheckSignal.CONNECT_ERRORS);
     }
 
@@ -32,7 +50,16 @@ class PassiveCheckSignalTest {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
                         new ServerCounters(
-                                2, 11, 1_100, 5_500, 3, 5, 1, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE)))
+                                2,
+                                11,
+                                1_100,
+                                5_500,
+                                3,
+                                5,
+                                1,
+                                HttpCounters.NONE,
+                                ResponseTimeMovingAverage.NONE,
+                                ServerErrorStats.NONE)))
                 .contains(PassiveCheckSignal.RESPONSE_ERRORS);
     }
 
@@ -41,7 +68,16 @@ class PassiveCheckSignalTest {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
                         new ServerCounters(
-                                4, 12, 1_200, 5_000, 3, 4, 1, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE)))
+                                4,
+                                12,
+                                1_200,
+                                5_000,
+                                3,
+                                4,
+                                1,
+                                HttpCounters.NONE,
+                                ResponseTimeMovingAverage.NONE,
+                                ServerErrorStats.NONE)))
                 .contains(PassiveCheckSignal.STALL);
     }
 
@@ -50,7 +86,16 @@ class PassiveCheckSignalTest {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
                         new ServerCounters(
-                                4, 12, 1_200, 5_001, 3, 4, 1, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE)))
+                                4,
+                                12,
+                                1_200,
+                                5_001,
+                                3,
+                                4,
+                                1,
+                                HttpCounters.NONE,
+                                ResponseTimeMovingAverage.NONE,
+                                ServerErrorStats.NONE)))
                 .isEmpty();
     }
 
@@ -62,7 +107,16 @@ class PassiveCheckSignalTest {
         assertThat(PassiveCheckSignal.between(
                         idle,
                         new ServerCounters(
-                                1, 11, 1_100, 5_000, 3, 4, 1, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE)))
+                                1,
+                                11,
+                                1_100,
+                                5_000,
+                                3,
+                                4,
+                                1,
+                                HttpCounters.NONE,
+                                ResponseTimeMovingAverage.NONE,
+                                ServerErrorStats.NONE)))
                 .isEmpty();
     }
 
@@ -76,7 +130,16 @@ class PassiveCheckSignalTest {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
                         new ServerCounters(
-                                1, 1, 10, 0, 9, 9, 1, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE)))
+                                1,
+                                1,
+                                10,
+                                0,
+                                9,
+                                9,
+                                1,
+                                HttpCounters.NONE,
+                                ResponseTimeMovingAverage.NONE,
+                                ServerErrorStats.NONE)))
                 .isEqualTo(Optional.empty());
     }
 

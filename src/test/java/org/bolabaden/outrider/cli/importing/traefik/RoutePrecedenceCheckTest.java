@@ -87,7 +87,9 @@ class RoutePrecedenceCheckTest {
     void aHostPatternThatGetsWiderIsClosedAndNotRedirected() throws Exception {
         assertThat(imported(
                         "docs: {rule: 'HostRegexp(`^pr-[0-9]+[.]a[.]org$`) && PathPrefix(`/docs`)', service: shop}"))
-                .contains("its exact rule; the service would get requests that the rule did not match, such as pr-*.a.org/docs", CLOSED)
+                .contains(
+                        "its exact rule; the service would get requests that the rule did not match, such as pr-*.a.org/docs",
+                        CLOSED)
                 .doesNotContain("redirects:");
     }
 

@@ -119,7 +119,8 @@ class TraefikImportTest {
         assertThat(imported(plain + "]}"))
                 .contains("also served it over plain HTTP")
                 .doesNotContain(CLOSED);
-        assertThat(imported(plain + ", '--entrypoints.tls.address=:443']}")).contains(CLOSED, "restriction to plain HTTP");
+        assertThat(imported(plain + ", '--entrypoints.tls.address=:443']}"))
+                .contains(CLOSED, "restriction to plain HTTP");
     }
 
     @Test
@@ -204,7 +205,8 @@ class TraefikImportTest {
                 .start()) {
             traefik.awaitRouter("shop");
             RunningTraefikConfig running = RunningTraefikConfig.read(TraefikApi.at(URI.create(traefik.apiUrl()))::list);
-            String text = ServicesYamlWriter.of(new ServiceImporter("node1", running).ofContainers(List.of()), Registry.EMPTY);
+            String text = ServicesYamlWriter.of(
+                    new ServiceImporter("node1", running).ofContainers(List.of()), Registry.EMPTY);
 
             assertThat(text)
                     .contains("basic_auth", "forward_auth", "strip_path", "5/1s", "5kB")

@@ -130,7 +130,8 @@ class PrimaryLoadTest {
         }) {
             assertThat(service(registry("    primary: role", "    check: " + check, BACKENDS), "redis")
                             .primary())
-                    .contains(new PrimaryDetectionMethod.ByRole(Optional.of(login("app", "p")), HealthCheckTlsSettings.ON));
+                    .contains(new PrimaryDetectionMethod.ByRole(
+                            Optional.of(login("app", "p")), HealthCheckTlsSettings.ON));
         }
     }
 

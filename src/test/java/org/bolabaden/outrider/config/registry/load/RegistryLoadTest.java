@@ -19,8 +19,8 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.Check.Http;
 import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
 import org.bolabaden.outrider.config.registry.checks.ExpectedHeaderValue;
-import org.bolabaden.outrider.config.registry.checks.Regex;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
+import org.bolabaden.outrider.config.registry.checks.Regex;
 import org.bolabaden.outrider.config.registry.checks.TcpExpectation;
 import org.bolabaden.outrider.config.registry.values.MaintenanceWindow;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -62,7 +62,8 @@ class RegistryLoadTest {
                 .containsEntry("/ready", "true")
                 .containsEntry("/nodes", "3");
         assertThat(http.expect().bodyRegex()).contains(new Regex("v[0-9]+"));
-        assertThat(http.expect().identity()).containsEntry("X-Service", new ExpectedHeaderValue.Matching(new Regex("^shop")));
+        assertThat(http.expect().identity())
+                .containsEntry("X-Service", new ExpectedHeaderValue.Matching(new Regex("^shop")));
         assertThat(http.tls()).contains(HealthCheckTlsSettings.ON);
     }
 

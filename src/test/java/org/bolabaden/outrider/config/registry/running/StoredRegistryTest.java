@@ -25,8 +25,9 @@ class StoredRegistryTest {
         StoredFiles.assertReleasedAreWrittenBack(
                 "pinned.json",
                 scratch,
-                (from, to) ->
-                        RollbackPinFile.read(from.resolve("pinned.json")).orElseThrow().write(to.resolve("pinned.json")));
+                (from, to) -> RollbackPinFile.read(from.resolve("pinned.json"))
+                        .orElseThrow()
+                        .write(to.resolve("pinned.json")));
     }
 
     @ParameterizedTest

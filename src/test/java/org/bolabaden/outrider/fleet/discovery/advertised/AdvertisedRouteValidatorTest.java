@@ -51,15 +51,18 @@ class AdvertisedRouteValidatorTest {
     void aRouterAtHomeHasNoRuleOrOneForItsHostAlone() {
         assertThat(AdvertisedRouteValidator.canBe(kept("", 10))).isTrue();
         assertThat(AdvertisedRouteValidator.canBe(kept(ADMIN, 10))).isTrue();
-        assertThat(AdvertisedRouteValidator.canBe(kept("Host(`blog.example.org`)", 10))).isFalse();
+        assertThat(AdvertisedRouteValidator.canBe(kept("Host(`blog.example.org`)", 10)))
+                .isFalse();
         assertThat(AdvertisedRouteValidator.canBe(kept(WHOLE + " || PathPrefix(`/`)", 10)))
                 .isFalse();
     }
 
     @Test
     void aRouterAtHomeNeedsAValidHostAndPriority() {
-        assertThat(AdvertisedRouteValidator.canBe(new HomeRouter(new HostNameOrWildcard("no host"), 10, "", Set.of(EntryPointScheme.HTTPS))))
+        assertThat(AdvertisedRouteValidator.canBe(
+                        new HomeRouter(new HostNameOrWildcard("no host"), 10, "", Set.of(EntryPointScheme.HTTPS))))
                 .isFalse();
-        assertThat(AdvertisedRouteValidator.canBe(kept(ADMIN, Integer.MAX_VALUE))).isFalse();
+        assertThat(AdvertisedRouteValidator.canBe(kept(ADMIN, Integer.MAX_VALUE)))
+                .isFalse();
     }
 }

@@ -19,7 +19,11 @@ class FormerRouteKeysTest {
     /** The age that the first of these routes has after a reading that finds them all. */
     private static Instant since(AdvertisedRoute... found) {
         return MissingRouteGracePeriod.NONE
-                .after(List.of(EARLIER), List.of(found), Set.of("docker"), new StoppedContainerClaimRetention(Set.of(), NOW))
+                .after(
+                        List.of(EARLIER),
+                        List.of(found),
+                        Set.of("docker"),
+                        new StoppedContainerClaimRetention(Set.of(), NOW))
                 .routes()
                 .stream()
                 .filter(route -> route.key().equals(found[0].key()))

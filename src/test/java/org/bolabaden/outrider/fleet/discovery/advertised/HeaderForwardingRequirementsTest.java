@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 class HeaderForwardingRequirementsTest {
     private static final HeaderForwardingRequirements PLUGIN =
             HeaderForwardingRequirements.of(Level.ADDRESS, "bans is a plugin", false);
-    private static final HeaderForwardingRequirements LIST = HeaderForwardingRequirements.of(Level.ADDRESS, "office is a list", true);
+    private static final HeaderForwardingRequirements LIST =
+            HeaderForwardingRequirements.of(Level.ADDRESS, "office is a list", true);
     private static final HeaderForwardingRequirements LOGIN =
             HeaderForwardingRequirements.of(Level.FORWARDED, "sso reads the header", false);
     private static final List<String> RANGES = List.of("10.8.0.0/24");

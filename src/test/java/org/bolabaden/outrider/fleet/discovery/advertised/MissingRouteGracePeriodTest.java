@@ -16,11 +16,16 @@ class MissingRouteGracePeriodTest {
     private static final AdvertisedRoute WIKI = route("wiki.example.org");
     private static final Set<String> DOCKER = Set.of("docker");
 
-    private MissingRouteGracePeriod.Read last = new MissingRouteGracePeriod.Read(List.of(SHOP, WIKI), MissingRouteGracePeriod.NONE);
+    private MissingRouteGracePeriod.Read last =
+            new MissingRouteGracePeriod.Read(List.of(SHOP, WIKI), MissingRouteGracePeriod.NONE);
 
     private void look(long second, Set<String> providers, AdvertisedRoute... found) {
         last = last.missed()
-                .after(last.routes(), List.of(found), providers, new StoppedContainerClaimRetention(Set.of(), at(second)));
+                .after(
+                        last.routes(),
+                        List.of(found),
+                        providers,
+                        new StoppedContainerClaimRetention(Set.of(), at(second)));
     }
 
     private static Instant at(long second) {
@@ -38,13 +43,18 @@ class MissingRouteGracePeriodTest {
     void aRouteThatAnEarlierReleaseCalledByItsEntryPointKeepsItsExcuse() {
         String rule = "Host(`a.org`)";
         AdvertisedRoute released = Offers.needing(
-                Offers.route("a.org", rule, "websecure-app", 80, at(0)), HeaderForwardingRequirements.unjudged(List.of()));
+                Offers.route("a.org", rule, "websecure-app", 80, at(0)),
+                HeaderForwardingRequirements.unjudged(List.of()));
         AdvertisedRoute judged = Offers.needing(
                 Offers.route("a.org", rule, "app", 80, at(1)),
                 HeaderForwardingRequirements.of(HeaderForwardingRequirements.Level.ADDRESS, "a plugin", false));
 
         assertThat(MissingRouteGracePeriod.NONE
-                        .after(List.of(released), List.of(judged), DOCKER, new StoppedContainerClaimRetention(Set.of(), at(1)))
+                        .after(
+                                List.of(released),
+                                List.of(judged),
+                                DOCKER,
+                                new StoppedContainerClaimRetention(Set.of(), at(1)))
                         .routes())
                 .singleElement()
                 .matches(route -> route.router().equals("app@docker")

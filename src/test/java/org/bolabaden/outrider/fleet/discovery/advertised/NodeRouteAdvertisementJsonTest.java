@@ -22,7 +22,8 @@ class NodeRouteAdvertisementJsonTest {
 
     @Test
     void whatIsWrittenIsReadAsItWas() {
-        NodeRouteAdvertisement offers = at("10.8.0.1", route("shop.example.org").gone(Offers.NOW), route("wiki.example.org"));
+        NodeRouteAdvertisement offers =
+                at("10.8.0.1", route("shop.example.org").gone(Offers.NOW), route("wiki.example.org"));
 
         assertThat(NodeRouteAdvertisementJson.read(written(offers))).contains(offers);
     }
@@ -51,13 +52,16 @@ class NodeRouteAdvertisementJsonTest {
 
     @Test
     void aReleaseThatPassesEverythingOnByHeadersIsNotToldOfRoutesThatNeedTheAddress() {
-        HeaderForwardingRequirements plugin = HeaderForwardingRequirements.of(HeaderForwardingRequirements.Level.ADDRESS, "a plugin", false);
+        HeaderForwardingRequirements plugin =
+                HeaderForwardingRequirements.of(HeaderForwardingRequirements.Level.ADDRESS, "a plugin", false);
         ObjectNode told = written(at(
                 "10.8.0.1",
                 route("open.example.org"),
                 Offers.needing(route("guarded.example.org"), plugin),
-                Offers.needing(route("repeated.example.org"), HeaderForwardingRequirements.repeating("ab12", "a plugin")),
-                Offers.needing(route("excused.example.org"), plugin.after(HeaderForwardingRequirements.unjudged(List.of())))));
+                Offers.needing(
+                        route("repeated.example.org"), HeaderForwardingRequirements.repeating("ab12", "a plugin")),
+                Offers.needing(
+                        route("excused.example.org"), plugin.after(HeaderForwardingRequirements.unjudged(List.of())))));
 
         assertThat(told.path("routes").findValuesAsText("host"))
                 .containsExactly("open.example.org", "excused.example.org");
@@ -69,7 +73,10 @@ class NodeRouteAdvertisementJsonTest {
         ObjectNode told = written(at("10.8.0.1", route("shop.example.org")));
         ((ObjectNode) told.at("/routes/0/legs/https")).put("needs", "a client's time zone");
 
-        assertThat(Offers.needs(NodeRouteAdvertisementJson.read(told).orElseThrow().routes().getFirst())
+        assertThat(Offers.needs(NodeRouteAdvertisementJson.read(told)
+                                .orElseThrow()
+                                .routes()
+                                .getFirst())
                         .ownerOnly())
                 .isTrue();
     }
@@ -90,7 +97,8 @@ class NodeRouteAdvertisementJsonTest {
         ObjectNode told = written(at("10.8.0.1", route("shop.example.org"), route("wiki.example.org")));
         ((ObjectNode) told.path("routes").path(0)).put(field, nonsense);
 
-        assertThat(NodeRouteAdvertisementJson.read(told).orElseThrow().routes()).containsExactly(route("wiki.example.org"));
+        assertThat(NodeRouteAdvertisementJson.read(told).orElseThrow().routes())
+                .containsExactly(route("wiki.example.org"));
     }
 
     @ParameterizedTest

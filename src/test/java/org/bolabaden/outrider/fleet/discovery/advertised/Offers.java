@@ -13,9 +13,9 @@ import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
+import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
@@ -45,7 +45,8 @@ public final class Offers {
         return route(host, rule, router, port, since, rule.length());
     }
 
-    public static AdvertisedRoute route(String host, String rule, String router, int port, Instant since, int priority) {
+    public static AdvertisedRoute route(
+            String host, String rule, String router, int port, Instant since, int priority) {
         return new AdvertisedRoute(
                 router + "@docker",
                 router,
@@ -57,7 +58,9 @@ public final class Offers {
                 GuardMiddlewareKind.NONE,
                 false,
                 false,
-                Map.of(EntryPointScheme.HTTPS, new AdvertisedRouter(priority, priority, "", HeaderForwardingRequirements.NONE)),
+                Map.of(
+                        EntryPointScheme.HTTPS,
+                        new AdvertisedRouter(priority, priority, "", HeaderForwardingRequirements.NONE)),
                 since,
                 Optional.empty());
     }
@@ -97,14 +100,16 @@ public final class Offers {
     public static NodeRouteAdvertisement keeping(NodeRouteAdvertisement said, String host, String rule, int priority) {
         return with(
                 said,
-                List.of(new NodeRouteAdvertisement.HomeRouter(new HostNameOrWildcard(host), priority, rule, Set.of(EntryPointScheme.HTTPS))),
+                List.of(new NodeRouteAdvertisement.HomeRouter(
+                        new HostNameOrWildcard(host), priority, rule, Set.of(EntryPointScheme.HTTPS))),
                 said.facts());
     }
 
     /**
      * Returns the offers with the settings of the node's HTTPS entry point, and whether it has a HAProxy for the hop.
      */
-    public static NodeRouteAdvertisement telling(NodeRouteAdvertisement said, boolean carries, TraefikForwardingSettings.OfEntryPoint entryPoint) {
+    public static NodeRouteAdvertisement telling(
+            NodeRouteAdvertisement said, boolean carries, TraefikForwardingSettings.OfEntryPoint entryPoint) {
         return with(
                 said,
                 said.home(),
@@ -124,7 +129,9 @@ public final class Offers {
     }
 
     private static NodeRouteAdvertisement with(
-            NodeRouteAdvertisement said, List<NodeRouteAdvertisement.HomeRouter> home, Optional<TraefikForwardingSettings> facts) {
+            NodeRouteAdvertisement said,
+            List<NodeRouteAdvertisement.HomeRouter> home,
+            Optional<TraefikForwardingSettings> facts) {
         return new NodeRouteAdvertisement(
                 said.edge(),
                 said.plainEdge(),
@@ -154,7 +161,8 @@ public final class Offers {
         return shared(words, DeadAndRenamedNodes.ALL_ALIVE, now);
     }
 
-    public static List<SharedRoute> shared(Map<NodeName, NodeRouteAdvertisement> words, DeadAndRenamedNodes nodes, Instant now) {
+    public static List<SharedRoute> shared(
+            Map<NodeName, NodeRouteAdvertisement> words, DeadAndRenamedNodes nodes, Instant now) {
         HostNameOwners owners = owners(Registry.EMPTY, words, Map.of(), nodes, now);
         return SharedRoutes.of(owners.routes(), owners.ownership(), Registry.EMPTY)
                 .routes();
@@ -172,7 +180,8 @@ public final class Offers {
     }
 
     /** Returns the hop choices as node1 sees them. */
-    public static ForwardingMethodSelector choices(NodeRouteAdvertisement own, NodeRouteAdvertisement other, HopProbeSnapshot known) {
+    public static ForwardingMethodSelector choices(
+            NodeRouteAdvertisement own, NodeRouteAdvertisement other, HopProbeSnapshot known) {
         return new ForwardingMethodSelector(HERE, Map.of(HERE, own, OTHER, other), NODES, known);
     }
 }

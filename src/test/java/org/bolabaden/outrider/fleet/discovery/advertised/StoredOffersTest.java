@@ -16,13 +16,15 @@ class StoredOffersTest {
         StoredFiles.assertReleasedAreWrittenBack(
                 "discovered.json",
                 scratch,
-                (from, to) ->
-                        AdvertisedRoutesFile.in(to).write(AdvertisedRoutesFile.in(from).read()));
+                (from, to) -> AdvertisedRoutesFile.in(to)
+                        .write(AdvertisedRoutesFile.in(from).read()));
     }
 
     @Test
     void ownersAreWrittenBackUnchanged() throws Exception {
         StoredFiles.assertReleasedAreWrittenBack(
-                "owners.json", scratch, (from, to) -> HostNameOwnersFile.read(from).write(to));
+                "owners.json",
+                scratch,
+                (from, to) -> HostNameOwnersFile.read(from).write(to));
     }
 }

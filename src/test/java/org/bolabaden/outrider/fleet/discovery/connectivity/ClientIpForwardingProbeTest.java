@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
 import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouterFile;
+import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -46,7 +46,9 @@ class ClientIpForwardingProbeTest {
     }
 
     private static Optional<HopProbeResult> test(int port) {
-        return new ClientIpForwardingProbe(new Endpoint("127.0.0.1", port), new TraefikProbeRateLimiter(System::nanoTime)).ofEntryPoint(true);
+        return new ClientIpForwardingProbe(
+                        new Endpoint("127.0.0.1", port), new TraefikProbeRateLimiter(System::nanoTime))
+                .ofEntryPoint(true);
     }
 
     @ParameterizedTest

@@ -1,14 +1,14 @@
 package org.bolabaden.outrider.fleet.discovery.hops;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.NODES;
-import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.http;
-import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.https;
-import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
 import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
 import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.at;
 import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.entryPoint;
 import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.NODES;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.http;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.https;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
 
 import java.net.InetAddress;
 import java.net.URI;
@@ -18,17 +18,17 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
-import org.bolabaden.outrider.fleet.discovery.connectivity.BrokenLinkDetector;
-import org.bolabaden.outrider.fleet.discovery.connectivity.PeerEntryPointProber;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HaproxyForwardingProber;
-import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
-import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.connectivity.BrokenLinkDetector;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HaproxyForwardingProber;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
+import org.bolabaden.outrider.fleet.discovery.connectivity.PeerEntryPointProber;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 
@@ -148,12 +148,14 @@ class HopChoicesQuestionsTest {
 
     @Test
     void haproxysPlainHopIsTriedOnlyWithHostsThatAreServedWithoutTls() {
-        Map<EntryPointScheme, TraefikForwardingSettings.OfEntryPoint> entryPoints = Map.of(EntryPointScheme.HTTP, entryPoint(NODES));
+        Map<EntryPointScheme, TraefikForwardingSettings.OfEntryPoint> entryPoints =
+                Map.of(EntryPointScheme.HTTP, entryPoint(NODES));
         AdvertisedRoute blog = route("blog.example.org")
                 .with(EntryPointScheme.HTTP, new AdvertisedRouter(9, 9, "", HeaderForwardingRequirements.NONE));
         fleet.has(
                 2,
-                new TraefikForwardingSettings(true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),
+                new TraefikForwardingSettings(
+                        true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),
                 SHOP,
                 blog);
         fleet.proofs.put(http(2), new HopProbeResult(new Endpoint("10.8.0.2", 80), true, true, true));

@@ -1,24 +1,24 @@
 package org.bolabaden.outrider.fleet.discovery.hops;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.NODES;
-import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.http;
-import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.https;
-import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
 import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.at;
 import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.entryPoint;
 import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.route;
 import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.telling;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.NODES;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.http;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.https;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
 
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
-import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,7 +49,8 @@ class HopChoicesReasonsTest {
         fleet.reachesByProxy(2);
 
         assertThat(hop())
-                .isEqualTo(new NodeHop(node(2), EntryPointScheme.HTTPS, NodeHop.Kind.PROXY, "", false, Optional.empty()));
+                .isEqualTo(
+                        new NodeHop(node(2), EntryPointScheme.HTTPS, NodeHop.Kind.PROXY, "", false, Optional.empty()));
     }
 
     @Test
@@ -84,7 +85,8 @@ class HopChoicesReasonsTest {
                 Map.of(EntryPointScheme.HTTPS, entryPoint(NODES), EntryPointScheme.HTTP, entryPoint(NODES));
         fleet.has(
                 2,
-                new TraefikForwardingSettings(true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),
+                new TraefikForwardingSettings(
+                        true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),
                 SHOP);
         fleet.proofs.put(http(2), new HopProbeResult(new Endpoint("10.8.0.2", 80), true, false, false));
 

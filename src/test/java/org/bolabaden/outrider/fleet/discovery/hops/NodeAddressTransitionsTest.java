@@ -15,11 +15,11 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,7 +51,8 @@ class NodeAddressTransitionsTest {
     }
 
     /** After that step: the nodes that get the shop's requests, each with its address. */
-    private String servedFrom(String entry, Map<NodeName, NodeRouteAdvertisement> said, HopProbeSnapshot hops) throws Exception {
+    private String servedFrom(String entry, Map<NodeName, NodeRouteAdvertisement> said, HopProbeSnapshot hops)
+            throws Exception {
         Files.writeString(directory.resolve("watcher.yaml"), "node: node1\ndiscovery: {}\n");
         Files.writeString(
                 directory.resolve("services.yaml"), "version: 1\nnodes: {node1: {address: 10.8.0.1}, " + entry + "}\n");
@@ -71,7 +72,8 @@ class NodeAddressTransitionsTest {
         String old = "node2: {address: 10.8.0.2}";
         String moved = "node2: {address: 10.8.0.9}";
 
-        assertThat(servedFrom(old, says(OTHER, "10.8.0.9"), HopProbeSnapshot.NOTHING)).isEqualTo("{node2=10.8.0.2}");
+        assertThat(servedFrom(old, says(OTHER, "10.8.0.9"), HopProbeSnapshot.NOTHING))
+                .isEqualTo("{node2=10.8.0.2}");
         assertThat(servedFrom(moved, says(OTHER, "10.8.0.9"), HopProbeSnapshot.NOTHING))
                 .isEqualTo("{node2=10.8.0.2}");
         assertThat(servedFrom(moved, says(OTHER, "10.8.0.9"), proven(OTHER, "10.8.0.9")))

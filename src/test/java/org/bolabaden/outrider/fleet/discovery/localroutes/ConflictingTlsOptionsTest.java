@@ -29,7 +29,8 @@ class ConflictingTlsOptionsTest {
                         "service: app, entryPoints: [websecure], tls: {options: modern@file}")
                 .secure("other", "Host(`" + otherHost + "`)", "service: app")
                 .config()
-                .withTlsOptionsOf(FileConfigParser.read("tls.yaml", "tls: {options: {modern: {minVersion: VersionTLS13}}}"));
+                .withTlsOptionsOf(
+                        FileConfigParser.read("tls.yaml", "tls: {options: {modern: {minVersion: VersionTLS13}}}"));
         NodePublicEntryPoints edge = NodePublicEntryPoints.find(
                 URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, config.entryPoints());
 
@@ -38,8 +39,8 @@ class ConflictingTlsOptionsTest {
 
         assertThat(judged.offered())
                 .filteredOn(route -> route.host().text().equals("a.example.org"))
-                .extracting(
-                        route -> route.variant(EntryPointScheme.HTTPS).orElseThrow().tlsOptions())
+                .extracting(route ->
+                        route.variant(EntryPointScheme.HTTPS).orElseThrow().tlsOptions())
                 .containsExactly(options);
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik.HOST;
 
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +93,8 @@ class EntryPointRoutersTest {
 
         assertThat(traefik.judged().wide())
                 .extracting(WildcardRouter::router, WildcardRouter::priority, WildcardRouter::scheme)
-                .containsExactly(tuple("rest@docker", 1, EntryPointScheme.HTTPS), tuple("plain@docker", 2, EntryPointScheme.HTTP));
+                .containsExactly(
+                        tuple("rest@docker", 1, EntryPointScheme.HTTPS),
+                        tuple("plain@docker", 2, EntryPointScheme.HTTP));
     }
 }

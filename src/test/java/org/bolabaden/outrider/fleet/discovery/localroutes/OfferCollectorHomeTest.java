@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik.HOST;
 
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +45,9 @@ class OfferCollectorHomeTest {
     void anEntryPointsMiddlewareThatMayRunTwiceKeepsNoRouterAtHome(String middleware) {
         secureEntryPointHas(middleware);
 
-        assertThat(traefik.judged().offered()).extracting(AdvertisedRoute::router).containsExactly("app@docker");
+        assertThat(traefik.judged().offered())
+                .extracting(AdvertisedRoute::router)
+                .containsExactly("app@docker");
     }
 
     @ParameterizedTest
@@ -118,7 +120,9 @@ class OfferCollectorHomeTest {
         traefik.secure("app", HOST, "middlewares: []")
                 .router("child", "PathPrefix(`/x`)", "parentRefs: [app], service: app");
 
-        assertThat(traefik.judged().offered()).extracting(AdvertisedRoute::router).containsExactly("app@docker");
+        assertThat(traefik.judged().offered())
+                .extracting(AdvertisedRoute::router)
+                .containsExactly("app@docker");
         assertThat(traefik.judged().home()).isEmpty();
     }
 
@@ -127,7 +131,9 @@ class OfferCollectorHomeTest {
         traefik.secure("websecure-app", HOST, "service: app")
                 .router("intern-app", HOST, "service: app, tls: {}, entryPoints: [intern]");
 
-        assertThat(traefik.judged().offered()).extracting(AdvertisedRoute::router).containsExactly("app@docker");
+        assertThat(traefik.judged().offered())
+                .extracting(AdvertisedRoute::router)
+                .containsExactly("app@docker");
         assertThat(traefik.judged().home()).isEmpty();
     }
 }

@@ -39,10 +39,14 @@ class TraefikRouterErrorAdvisorTest {
                    error: ['entryPoint "https" doesn''t exist']}
                 """);
 
-        assertThat(found).singleElement().extracting(SiteRequestPathFault::fault).satisfies(fault -> {
-            assertThat(fault.outage()).isFalse();
-            assertThat(fault.next()).endsWith("Set the label 'traefik.http.routers.shop.entrypoints=web,websecure'.");
-        });
+        assertThat(found)
+                .singleElement()
+                .extracting(SiteRequestPathFault::fault)
+                .satisfies(fault -> {
+                    assertThat(fault.outage()).isFalse();
+                    assertThat(fault.next())
+                            .endsWith("Set the label 'traefik.http.routers.shop.entrypoints=web,websecure'.");
+                });
     }
 
     @Test

@@ -123,8 +123,8 @@ class PassPlanDutiesTest {
 
     @Test
     void aNodeHasPeersAsSoonAsTheFleetListsThemHeardOrNot() {
-        PassthroughPeers alone =
-                new PassthroughPeers(SELF, Set.of(), Map.of(), Map.of(), List.of(), UnavailablePassthroughReplicas.NONE);
+        PassthroughPeers alone = new PassthroughPeers(
+                SELF, Set.of(), Map.of(), Map.of(), List.of(), UnavailablePassthroughReplicas.NONE);
 
         assertThat(new VisitedNode(traefik()).plan().hasPeers()).isTrue();
         assertThat(new PassthroughPlan(traefik().names(), List.of(), alone).hasPeers())

@@ -89,7 +89,8 @@ class PassthroughPlanTest {
 
     private static ObjectNode json(LocalSniClaims owner) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        PassthroughJson.write(new PassthroughAdvertisement(List.copyOf(owner.claims()), SniForwardingLeases.NONE), json);
+        PassthroughJson.write(
+                new PassthroughAdvertisement(List.copyOf(owner.claims()), SniForwardingLeases.NONE), json);
         return json;
     }
 
@@ -108,12 +109,21 @@ class PassthroughPlanTest {
 
     private static PassthroughPlan plan(LocalSniClaims local, List<SniClaim> claims, SniForwardingLeases leases) {
         PassthroughPeers.Peer owner = new PassthroughPeers.Peer(
-                Optional.of(new Endpoint("10.8.0.1", 443)), new PassthroughAdvertisement(claims, leases), Set.of(), "", true);
+                Optional.of(new Endpoint("10.8.0.1", 443)),
+                new PassthroughAdvertisement(claims, leases),
+                Set.of(),
+                "",
+                true);
         return new PassthroughPlan(
                 local,
                 List.copyOf(local.claims()),
                 new PassthroughPeers(
-                        SELF, Set.of(OWNER), Map.of(OWNER, owner), Map.of(), List.of(), UnavailablePassthroughReplicas.NONE));
+                        SELF,
+                        Set.of(OWNER),
+                        Map.of(OWNER, owner),
+                        Map.of(),
+                        List.of(),
+                        UnavailablePassthroughReplicas.NONE));
     }
 
     private static void assertClosed(PassthroughPlan.Outcome outcome, String reason) {

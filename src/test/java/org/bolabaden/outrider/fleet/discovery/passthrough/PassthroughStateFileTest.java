@@ -20,8 +20,8 @@ class PassthroughStateFileTest {
         StoredFiles.assertReleasedAreWrittenBack(
                 "passed.json",
                 scratch,
-                (from, to) ->
-                        PassthroughStateFile.in(to).write(PassthroughStateFile.in(from).read()));
+                (from, to) -> PassthroughStateFile.in(to)
+                        .write(PassthroughStateFile.in(from).read()));
     }
 
     @Test

@@ -20,9 +20,9 @@ import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -37,11 +37,16 @@ class DiscoveredServicesMergeResultTest {
     Path directory;
 
     /** The only service, as a node has it. */
-    private Service on(String node, Map<NodeName, NodeRouteAdvertisement> words) throws IOException, ConfigurationException {
+    private Service on(String node, Map<NodeName, NodeRouteAdvertisement> words)
+            throws IOException, ConfigurationException {
         return on(node, words, Map.of(), "");
     }
 
-    private Service on(String node, Map<NodeName, NodeRouteAdvertisement> words, Map<String, LocalRouteContainer> containers, String http)
+    private Service on(
+            String node,
+            Map<NodeName, NodeRouteAdvertisement> words,
+            Map<String, LocalRouteContainer> containers,
+            String http)
             throws IOException, ConfigurationException {
         Files.writeString(directory.resolve("watcher.yaml"), "node: " + node + "\ndiscovery: {}\n");
         Files.writeString(
@@ -138,7 +143,8 @@ class DiscoveredServicesMergeResultTest {
         Map<NodeName, NodeRouteAdvertisement> words = Map.of(new NodeName("node_1"), at("10.8.0.1", route(SHOP)));
         Map<String, LocalRouteContainer> containers = Map.of(
                 SHOP + " app@docker",
-                new LocalRouteContainer(LocalRouteContainer.Kind.SERVERS, List.of(new Endpoint("172.18.0.5", 8080)), true, false));
+                new LocalRouteContainer(
+                        LocalRouteContainer.Kind.SERVERS, List.of(new Endpoint("172.18.0.5", 8080)), true, false));
         String written = "discovery: {}\nhttp: {" + SHOP + ": {check: {path: /healthz}}}";
 
         assertThat(on("node_1", words, containers, written).backends())

@@ -1,11 +1,11 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
 import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.HERE;
 import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
 import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.at;
 import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
 
 import java.util.List;
 import java.util.Map;
@@ -14,13 +14,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.junit.jupiter.api.Test;
@@ -51,8 +51,8 @@ class HostNameRoutersTest {
 
     private void has(int node, WildcardRouter wide, HomeRouter... home) {
         NodeRouteAdvertisement plain = at("10.8.0." + node);
-        TraefikForwardingSettings facts =
-                new TraefikForwardingSettings(true, true, true, List.of(wide), List.of(), Map.of(), NodeLinkReport.WHOLE);
+        TraefikForwardingSettings facts = new TraefikForwardingSettings(
+                true, true, true, List.of(wide), List.of(), Map.of(), NodeLinkReport.WHOLE);
         offers.put(
                 node(node),
                 new NodeRouteAdvertisement(

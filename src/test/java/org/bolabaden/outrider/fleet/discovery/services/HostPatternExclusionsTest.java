@@ -149,7 +149,8 @@ class HostPatternExclusionsTest {
 
     private static Report namingTheShopBeside(String matcher, int priority) {
         WildcardRouter wide = catchAll(WHOLE + " || " + matcher, priority);
-        return node3().catching(wide).keeping(wide.at(new HostNameOrWildcard(SHOP)).orElseThrow());
+        return node3().catching(wide)
+                .keeping(wide.at(new HostNameOrWildcard(SHOP)).orElseThrow());
     }
 
     @Test

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.junit.jupiter.api.Test;
@@ -46,12 +46,14 @@ class LocalOnlyDenyRulesTest {
     @Test
     void aPathThatStaysAtHomeElsewhereDoesNotFallToTheOpenRouterHere() {
         assertThat(closed(node1(PAGES), node2().keeping(DASHBOARD)))
-                .containsExactly(new NodeForwardingConfig.Closed(new HostNameOrWildcard(SHOP), ADMIN, EntryPointScheme.HTTPS, 49));
+                .containsExactly(new NodeForwardingConfig.Closed(
+                        new HostNameOrWildcard(SHOP), ADMIN, EntryPointScheme.HTTPS, 49));
     }
 
     @Test
     void aRouterBelowTheCatchAllIsRefusedOnlyForItsTlsOptions() {
-        HomeRouter modern = new HomeRouter(new HostNameOrWildcard(SHOP), 4, WHOLE, Set.of(EntryPointScheme.HTTPS), "modern@file");
+        HomeRouter modern =
+                new HomeRouter(new HostNameOrWildcard(SHOP), 4, WHOLE, Set.of(EntryPointScheme.HTTPS), "modern@file");
 
         assertThat(refuses(node1().catching(catchAll(5)), node2().keeping(modern)))
                 .isTrue();
@@ -100,7 +102,8 @@ class LocalOnlyDenyRulesTest {
 
     @ParameterizedTest
     @CsvSource({"9, HTTPS, false", "10, HTTPS, true", "49, HTTPS, true", "50, HTTPS, false", "30, HTTP, false"})
-    void thePathIsRefusedIfARouterOfThisNodeWouldTakeItOnTheWay(int priority, EntryPointScheme scheme, boolean refused) {
+    void thePathIsRefusedIfARouterOfThisNodeWouldTakeItOnTheWay(
+            int priority, EntryPointScheme scheme, boolean refused) {
         assertThat(refuses(
                         node1().keeping(kept(WHOLE, priority, scheme)),
                         node2(PAGES).keeping(DASHBOARD)))

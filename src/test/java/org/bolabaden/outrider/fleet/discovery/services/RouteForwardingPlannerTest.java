@@ -1,13 +1,13 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.NODES;
-import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
 import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.HERE;
 import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
 import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.entryPoint;
 import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.needing;
 import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.NODES;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
 
 import java.net.URI;
 import java.util.List;
@@ -16,14 +16,14 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
-import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
-import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
-import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
-import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements.Level;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements.Level;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,7 +59,8 @@ class RouteForwardingPlannerTest {
     private static AdvertisedRoute withOptions(AdvertisedRoute route, String options) {
         int priority = Offers.priority(route);
         return route.with(
-                EntryPointScheme.HTTPS, new AdvertisedRouter(priority, priority, options, HeaderForwardingRequirements.NONE));
+                EntryPointScheme.HTTPS,
+                new AdvertisedRouter(priority, priority, options, HeaderForwardingRequirements.NONE));
     }
 
     /** The files of node1 define the TLS options modern and old, and its entry point has the given ones. */

@@ -22,8 +22,8 @@ import java.util.OptionalInt;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
@@ -61,7 +61,9 @@ class RouterPrioritiesNeighboursTest {
         Map<NodeName, NodeRouteAdvertisement> offers = fleet(reports);
         return new Ranking(
                 RouterPriorities.of(
-                        HERE, EntryPointScheme.HTTPS, HostNameRouters.byHost(HERE, offers).get(new HostNameOrWildcard(SHOP))),
+                        HERE,
+                        EntryPointScheme.HTTPS,
+                        HostNameRouters.byHost(HERE, offers).get(new HostNameOrWildcard(SHOP))),
                 Offers.shared(offers, NOW).stream()
                         .filter(shared -> shared.owners().values().stream()
                                 .anyMatch(route -> route.router().equals(PAGES.router())))

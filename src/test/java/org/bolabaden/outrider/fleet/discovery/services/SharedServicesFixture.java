@@ -23,16 +23,16 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
-import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
+import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughJson;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
@@ -137,14 +137,17 @@ public final class SharedServicesFixture {
                 route.guard(),
                 route.http2(),
                 route.sticky(),
-                Map.of(EntryPointScheme.HTTP, route.variant(EntryPointScheme.HTTPS).orElseThrow()),
+                Map.of(
+                        EntryPointScheme.HTTP,
+                        route.variant(EntryPointScheme.HTTPS).orElseThrow()),
                 route.since(),
                 route.gone());
     }
 
     /** The same route behind a guard that must see the visitor's address. */
     public static AdvertisedRoute guarded(AdvertisedRoute route, String cause) {
-        return Offers.needing(route, HeaderForwardingRequirements.of(HeaderForwardingRequirements.Level.ADDRESS, cause, true));
+        return Offers.needing(
+                route, HeaderForwardingRequirements.of(HeaderForwardingRequirements.Level.ADDRESS, cause, true));
     }
 
     /** A router for HTTPS that stays at home. */
@@ -184,7 +187,8 @@ public final class SharedServicesFixture {
     }
 
     public static DiscoveredState state(Configuration files, DiscoveredServicesMergeResult.Input known) {
-        ForwardingMethodSelector choices = ForwardingMethodSelector.of(files.settings(), files.registry(), known.offers(), known.hops());
+        ForwardingMethodSelector choices =
+                ForwardingMethodSelector.of(files.settings(), files.registry(), known.offers(), known.hops());
         return DiscoveredState.of(
                 files, known, choices, shared(files.settings(), files.registry(), known, NOW), Optional.empty(), NOW);
     }

@@ -80,7 +80,8 @@ class SharedServicesRegistryTest {
     @CsvSource({"30, 50", "50, 30"})
     void aPathThatTwoNodesKeepIsRefusedOnceAtTheHigherPriority(int second, int third) throws Exception {
         assertThat(closed("", node1(PAGES), node2().keeping(kept(ADMIN, second)), node3().keeping(kept(ADMIN, third))))
-                .containsExactly(new NodeForwardingConfig.Closed(new HostNameOrWildcard(SHOP), ADMIN, EntryPointScheme.HTTPS, 49));
+                .containsExactly(new NodeForwardingConfig.Closed(
+                        new HostNameOrWildcard(SHOP), ADMIN, EntryPointScheme.HTTPS, 49));
     }
 
     @Test

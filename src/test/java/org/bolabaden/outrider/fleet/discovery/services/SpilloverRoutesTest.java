@@ -15,11 +15,11 @@ import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
-import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.junit.jupiter.api.Test;
@@ -29,8 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SpilloverRoutesTest {
     private static final AdvertisedRoute ROUTE = Offers.route(SHOP);
     private static final TraefikForwardingSettings.OfEntryPoint BY_PROXY = Offers.entryPoint(HopChoicesFleet.NODES);
-    private static final TraefikForwardingSettings.OfEntryPoint BY_HEADERS =
-            new TraefikForwardingSettings.OfEntryPoint(List.of(HopChoicesFleet.NODES), List.of(), List.of(), List.of(), "");
+    private static final TraefikForwardingSettings.OfEntryPoint BY_HEADERS = new TraefikForwardingSettings.OfEntryPoint(
+            List.of(HopChoicesFleet.NODES), List.of(), List.of(), List.of(), "");
 
     @TempDir
     Path directory;
@@ -52,8 +52,8 @@ class SpilloverRoutesTest {
                 .with("watcher.yaml", "node: node1", "discovery: {}")
                 .with("services.yaml", "version: 1", "nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}")
                 .read();
-        LocalRouteContainer container =
-                new LocalRouteContainer(LocalRouteContainer.Kind.SERVERS, List.of(), false, false, "", false, remembers);
+        LocalRouteContainer container = new LocalRouteContainer(
+                LocalRouteContainer.Kind.SERVERS, List.of(), false, false, "", false, remembers);
         DiscoveredServicesMergeResult.Input known = new DiscoveredServicesMergeResult.Input(
                 fleet.offers, Map.of(own.key(), container), fleet.choices().known(), "", DeadAndRenamedNodes.ALL_ALIVE);
         return SharedServicesFixture.shared(files.settings(), files.registry(files.settings()), known, Offers.NOW)

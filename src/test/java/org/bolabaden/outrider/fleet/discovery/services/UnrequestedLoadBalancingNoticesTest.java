@@ -39,7 +39,8 @@ class UnrequestedLoadBalancingNoticesTest {
         UnrequestedLoadBalancingNotices.Present moved = beside(LEDGER.gone(NOW.minusSeconds(10)));
 
         assertThat(new UnrequestedLoadBalancingNotices(Map.of()).events(moved)).isEmpty();
-        assertThat(new UnrequestedLoadBalancingNotices(Map.of()).note(moved, NOW)).isEmpty();
+        assertThat(new UnrequestedLoadBalancingNotices(Map.of()).note(moved, NOW))
+                .isEmpty();
     }
 
     @Test
@@ -47,8 +48,8 @@ class UnrequestedLoadBalancingNoticesTest {
         List<SharedRoute> routes = Offers.shared(
                 Map.of(Offers.HERE, Offers.at("10.8.0.1", LEDGER), Offers.OTHER, Offers.at("10.8.0.2", LEDGER)), NOW);
 
-        UnrequestedLoadBalancingNotices.Present moved =
-                UnrequestedLoadBalancingNotices.Present.of(routes, (node, _) -> node.equals(Offers.HERE), Set.of(), List.of());
+        UnrequestedLoadBalancingNotices.Present moved = UnrequestedLoadBalancingNotices.Present.of(
+                routes, (node, _) -> node.equals(Offers.HERE), Set.of(), List.of());
 
         assertThat(moved.pools()).isEmpty();
     }

@@ -73,7 +73,8 @@ class ComposeReadingTest {
 
     private static String imported(SourceFile file, ComposeConfigRunner compose) throws Exception {
         return ServicesYamlWriter.of(
-                new ServiceImporter("node1", RunningTraefikConfig.NONE).ofFiles(List.of(file), Map.of(), compose), Registry.EMPTY);
+                new ServiceImporter("node1", RunningTraefikConfig.NONE).ofFiles(List.of(file), Map.of(), compose),
+                Registry.EMPTY);
     }
 
     @ParameterizedTest

@@ -43,7 +43,8 @@ class ImportTest {
 
     private static String written(
             List<Container> containers, org.bolabaden.outrider.config.registry.Registry existing) {
-        return ServicesYamlWriter.of(new ServiceImporter("node1", RunningTraefikConfig.NONE).ofContainers(containers), existing);
+        return ServicesYamlWriter.of(
+                new ServiceImporter("node1", RunningTraefikConfig.NONE).ofContainers(containers), existing);
     }
 
     private static List<Container> containers(Map<String, String> environment, SourceFile... files)
@@ -170,7 +171,8 @@ class ImportTest {
         assertThat(text)
                 .startsWith("# To be added to services.yaml")
                 .doesNotContain("version:", "http:")
-                .contains("  redis:", "shop.example.org is already in services.yaml; add \"node1:8080\" to its backends");
+                .contains(
+                        "  redis:", "shop.example.org is already in services.yaml; add \"node1:8080\" to its backends");
     }
 
     @Test

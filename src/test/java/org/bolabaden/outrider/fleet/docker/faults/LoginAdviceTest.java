@@ -41,7 +41,8 @@ class LoginAdviceTest {
     private static String remedy(String address, Container... running) {
         Container photos =
                 site("photos", "routers.photos.middlewares=login", "middlewares.login.forwardauth.address=" + address);
-        return new UnreachableAuthServerAdvice(List.of(running), LabelConfigParser.read(photos.labels()), Optional.of("10.8.0.1"))
+        return new UnreachableAuthServerAdvice(
+                        List.of(running), LabelConfigParser.read(photos.labels()), Optional.of("10.8.0.1"))
                 .remedyFor("photos.example.org")
                 .orElse("");
     }

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -186,8 +186,10 @@ class ContainerServicesTest {
         assertThat(merged(Map.of(
                                 ONE,
                                 List.of(
-                                        new PublishedPortService(ServicesYamlSection.TCP, "MAIL", 26, 1026, Optional.empty()),
-                                        new PublishedPortService(ServicesYamlSection.TCP, "other", 25, 1025, Optional.empty()))))
+                                        new PublishedPortService(
+                                                ServicesYamlSection.TCP, "MAIL", 26, 1026, Optional.empty()),
+                                        new PublishedPortService(
+                                                ServicesYamlSection.TCP, "other", 25, 1025, Optional.empty()))))
                         .services())
                 .hasSize(1);
     }

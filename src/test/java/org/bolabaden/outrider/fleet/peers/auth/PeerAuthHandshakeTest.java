@@ -128,7 +128,8 @@ class PeerAuthHandshakeTest {
         assertThat(after(settled(), asked, refusal("new"), false, false)).isInstanceOf(Step.Again.class);
         assertThat(after(settled(), asked, refusal("next"), false, false))
                 .isInstanceOfSatisfying(
-                        Step.Refused.class, refused -> assertThat(refused.why()).isEqualTo(PeerAuthHandshake.OTHER_TOKEN));
+                        Step.Refused.class,
+                        refused -> assertThat(refused.why()).isEqualTo(PeerAuthHandshake.OTHER_TOKEN));
         assertThat(after(settled(), asked, refusal("newer"), true, false)).isInstanceOf(Step.Refused.class);
     }
 }

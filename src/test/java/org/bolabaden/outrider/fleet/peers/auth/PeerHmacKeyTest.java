@@ -47,13 +47,16 @@ class PeerHmacKeyTest {
         String header = QUESTION.header(KEY);
 
         assertThat(header).doesNotContain("horse");
-        assertThat(PeerRequestNonces.read(header)).contains(new PeerRequestNonces.Signed(QUESTION, KEY.proofOf(QUESTION)));
+        assertThat(PeerRequestNonces.read(header))
+                .contains(new PeerRequestNonces.Signed(QUESTION, KEY.proofOf(QUESTION)));
         assertThat(PeerRequestNonces.read("Bearer s3cret")).isEmpty();
         assertThat(PeerRequestNonces.read(null)).isEmpty();
-        assertThat(PeerRequestNonces.nonceIn("Bearer, " + PeerRequestNonces.challenge("n"))).contains("n");
+        assertThat(PeerRequestNonces.nonceIn("Bearer, " + PeerRequestNonces.challenge("n")))
+                .contains("n");
         assertThat(PeerRequestNonces.nonceIn(PeerRequestNonces.challenge("n"))).contains("n");
         assertThat(PeerRequestNonces.nonceIn("Bearer")).isEmpty();
-        assertThat(PeerRequestNonces.nonceIn("Bearer realm=\"Outrider nonce=\"n\"\"")).isEmpty();
+        assertThat(PeerRequestNonces.nonceIn("Bearer realm=\"Outrider nonce=\"n\"\""))
+                .isEmpty();
         AuthenticationInfoHeader proof = new AuthenticationInfoHeader("n", java.util.Optional.of("p"));
         assertThat(AuthenticationInfoHeader.read(proof.header())).contains(proof);
         assertThat(AuthenticationInfoHeader.read("nextnonce=\"n\"")).isEmpty();

@@ -69,7 +69,8 @@ class FileConfigParserTest {
             a.yaml ; rule: "Host(`app.{{ env `DOMAIN` }}`)"|middlewares: [login]
             """)
     void anUnreadableFileProtectsTheHostsThatItsRulesMayName(String name, String text) {
-        TraefikConfig config = FileConfigParser.read(name, "# rule: Host(`other.example.org`)\n" + text.replace('|', '\n'));
+        TraefikConfig config =
+                FileConfigParser.read(name, "# rule: Host(`other.example.org`)\n" + text.replace('|', '\n'));
 
         assertThat(config.unreadableFiles()).containsExactly(name);
         assertThat(config.http().routers().values())

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.ExpectedHeaderValue;
-import org.bolabaden.outrider.config.registry.checks.Regex;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
+import org.bolabaden.outrider.config.registry.checks.Regex;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
 import org.bolabaden.outrider.health.probe.protocols.BodyReader;
 import org.junit.jupiter.api.AfterAll;
@@ -60,7 +60,12 @@ class HttpExpectationTest {
 
     private static Check.Http.Expectation json(String pointer, String value) {
         return new Check.Http.Expectation(
-                HttpStatusRanges.DEFAULT, Optional.empty(), Optional.empty(), Map.of(), Map.of(pointer, value), Map.of());
+                HttpStatusRanges.DEFAULT,
+                Optional.empty(),
+                Optional.empty(),
+                Map.of(),
+                Map.of(pointer, value),
+                Map.of());
     }
 
     private static String outcome(String answer, Check.Http.Expectation expectation) throws Exception {

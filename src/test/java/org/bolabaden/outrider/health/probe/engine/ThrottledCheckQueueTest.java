@@ -9,9 +9,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.health.probe.CheckThrottlePolicy.Urgency;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.junit.jupiter.api.Test;
 
 /** Which of an edge's due checks start, on a clock that the test moves. */

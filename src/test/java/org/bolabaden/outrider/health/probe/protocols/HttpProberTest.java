@@ -219,7 +219,8 @@ class HttpProberTest {
 
     private static Prober parser(String text, boolean head) {
         Check.Http.Request request = new Check.Http.Request(head ? "HEAD" : "GET", "/", Optional.empty(), Map.of());
-        Check.Http.Expectation expected = Check.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.ofNullable(text));
+        Check.Http.Expectation expected =
+                Check.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.ofNullable(text));
         return HttpProber.Source.of(request, expected, "http", "web", "test").begin();
     }
 

@@ -38,16 +38,20 @@ class HttpResponseHeadersTest {
     }
 
     private static Check.Http.Expectation expecting(
-            Optional<String> body, Map<String, ExpectedHeaderValue> headers, Map<String, ExpectedHeaderValue> identity) {
+            Optional<String> body,
+            Map<String, ExpectedHeaderValue> headers,
+            Map<String, ExpectedHeaderValue> identity) {
         return new Check.Http.Expectation(SUCCESS, body, Optional.empty(), headers, Map.of(), identity);
     }
 
     private static Prober expecting(String header, String value) {
-        return awaiting(expecting(Optional.empty(), Map.of(header, ExpectedHeaderValue.parse(value)), Map.of()), REQUEST);
+        return awaiting(
+                expecting(Optional.empty(), Map.of(header, ExpectedHeaderValue.parse(value)), Map.of()), REQUEST);
     }
 
     private static Prober identified(String header, String value) {
-        return awaiting(expecting(Optional.empty(), Map.of(), Map.of(header, ExpectedHeaderValue.parse(value))), REQUEST);
+        return awaiting(
+                expecting(Optional.empty(), Map.of(), Map.of(header, ExpectedHeaderValue.parse(value))), REQUEST);
     }
 
     private static NextStep body(String answer) {

@@ -20,7 +20,8 @@ enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, Failover
             return FailoverRules.decide(
                     standing(
                             now,
-                            new LastPrimaryDecision(standing.primary(), Epoch.ZERO, standing.since(), false, "", Map.of())),
+                            new LastPrimaryDecision(
+                                    standing.primary(), Epoch.ZERO, standing.since(), false, "", Map.of())),
                     listed);
         }
     },

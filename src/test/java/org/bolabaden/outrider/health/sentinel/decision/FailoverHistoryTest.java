@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.health.sentinel.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.health.sentinel.replies.MasterView.Flag.SUBJECTIVELY_DOWN;
 import static org.bolabaden.outrider.health.sentinel.decision.Failover.Kind.ABANDONED;
 import static org.bolabaden.outrider.health.sentinel.decision.Failover.Kind.APPLIED;
 import static org.bolabaden.outrider.health.sentinel.decision.Failover.Kind.CONFIRMED;
@@ -12,6 +11,7 @@ import static org.bolabaden.outrider.health.sentinel.decision.Failover.Kind.SESS
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.MASTER;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.NEW;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.OLD;
+import static org.bolabaden.outrider.health.sentinel.replies.MasterView.Flag.SUBJECTIVELY_DOWN;
 
 import java.util.List;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;

@@ -1,14 +1,14 @@
 package org.bolabaden.outrider.health.sentinel.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.health.sentinel.replies.MasterView.Flag.FAILOVER_IN_PROGRESS;
-import static org.bolabaden.outrider.health.sentinel.replies.MasterView.Flag.OBJECTIVELY_DOWN;
-import static org.bolabaden.outrider.health.sentinel.replies.MasterView.Flag.SUBJECTIVELY_DOWN;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.MASTER;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.NEW;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.OLD;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.OTHER;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.STRANGER;
+import static org.bolabaden.outrider.health.sentinel.replies.MasterView.Flag.FAILOVER_IN_PROGRESS;
+import static org.bolabaden.outrider.health.sentinel.replies.MasterView.Flag.OBJECTIVELY_DOWN;
+import static org.bolabaden.outrider.health.sentinel.replies.MasterView.Flag.SUBJECTIVELY_DOWN;
 
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
@@ -329,8 +329,8 @@ class FailoverRulesTest {
     }
 
     private static FailoverFixture offeredAt(long epoch) {
-        return FailoverFixture.restored(
-                LastPrimaryDecision.offering(NEW, new Epoch(epoch), FailoverFixture.START, false, "it was proven then"));
+        return FailoverFixture.restored(LastPrimaryDecision.offering(
+                NEW, new Epoch(epoch), FailoverFixture.START, false, "it was proven then"));
     }
 
     @Test

@@ -72,7 +72,11 @@ final class Invariants implements SimulatedOutrider.Witness {
     }
 
     @Override
-    public void stepped(SimulatedOutrider outrider, SentinelUpdate signal, SentinelPrimaryDetector before, SentinelPrimaryDetector after) {
+    public void stepped(
+            SimulatedOutrider outrider,
+            SentinelUpdate signal,
+            SentinelPrimaryDetector before,
+            SentinelPrimaryDetector after) {
         note(before, after);
         offersOnlyWhatIsListed(outrider, after);
         if (!byEpochs) {
@@ -134,7 +138,8 @@ final class Invariants implements SimulatedOutrider.Witness {
                 && world.truth().isNamedAtAll(World.redisOf(primary));
     }
 
-    private void isProven(SentinelPrimaryDetector before, SentinelPrimaryDetector after, Endpoint primary, boolean gaveWay) {
+    private void isProven(
+            SentinelPrimaryDetector before, SentinelPrimaryDetector after, Endpoint primary, boolean gaveWay) {
         int chosen = World.redisOf(primary);
         long epoch = after.standing().epoch().value();
         boolean elected = world.truth().isNamed(chosen, epoch) || world.truth().isVoted(chosen, epoch);
@@ -145,7 +150,8 @@ final class Invariants implements SimulatedOutrider.Witness {
                 after);
     }
 
-    private void isNotStale(SimulatedOutrider outrider, SentinelPrimaryDetector after, Endpoint primary, boolean gaveWay) {
+    private void isNotStale(
+            SimulatedOutrider outrider, SentinelPrimaryDetector after, Endpoint primary, boolean gaveWay) {
         long floor = floors.getOrDefault(outrider.id, -1L);
         long elected = world.truth()
                 .elected(World.redisOf(primary), after.standing().epoch().value());

@@ -45,7 +45,8 @@ class PrimaryStateFileTest {
         for (LastPrimaryDecision standing : List.of(
                 LastPrimaryDecision.NONE,
                 LastPrimaryDecision.offering(B, new Epoch(7), NOW, true, "proof"),
-                LastPrimaryDecision.offering(A, new Epoch(7), NOW, false, "proof").deposed(new Epoch(8), NOW, "why"))) {
+                LastPrimaryDecision.offering(A, new Epoch(7), NOW, false, "proof")
+                        .deposed(new Epoch(8), NOW, "why"))) {
             memory(standing).write(file);
 
             assertThat(PrimaryStateFile.read(file)).isEqualTo(memory(standing));

@@ -262,8 +262,8 @@ class RolePrimaryDetectorTest {
         givenA();
         listing(B);
         assertThat(election.primary())
-                .isEqualTo(new Primary.Withheld(START, "node1:6379 was the primary, but is no longer a"
-                        + " backend of the service"));
+                .isEqualTo(new Primary.Withheld(
+                        START, "node1:6379 was the primary, but is no longer a" + " backend of the service"));
 
         master(B);
 

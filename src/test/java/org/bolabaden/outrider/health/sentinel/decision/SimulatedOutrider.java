@@ -17,7 +17,11 @@ import org.bolabaden.outrider.support.names.Endpoint;
 final class SimulatedOutrider {
     /** What is looked at after each step. */
     interface Witness {
-        void stepped(SimulatedOutrider outrider, SentinelUpdate signal, SentinelPrimaryDetector before, SentinelPrimaryDetector after);
+        void stepped(
+                SimulatedOutrider outrider,
+                SentinelUpdate signal,
+                SentinelPrimaryDetector before,
+                SentinelPrimaryDetector after);
     }
 
     private static final Instant START = Instant.parse("2026-11-28T10:00:00Z");

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
 import org.bolabaden.outrider.health.sentinel.replies.AttachedReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 import org.bolabaden.outrider.health.sentinel.replies.MasterView;
@@ -24,7 +25,6 @@ import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelReplicaView;
 import org.bolabaden.outrider.health.sentinel.replies.WriteRefusalConditions;
-import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
 import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelReadinessInfo;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -38,7 +38,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FailoverRisksTest {
     private static final ServiceName SERVICE = new ServiceName("redis-main");
     private static final Instant START = Instant.parse("2026-03-01T10:00:00Z");
-    private static final SentinelReadinessInfo.Timers CALM = new SentinelReadinessInfo.Timers(false, false, 2_000, 30_000);
+    private static final SentinelReadinessInfo.Timers CALM =
+            new SentinelReadinessInfo.Timers(false, false, 2_000, 30_000);
 
     private final Map<Endpoint, SentinelId> ids = new TreeMap<>();
     private final Map<Endpoint, SentinelReadinessInfo> said = new HashMap<>();
@@ -302,7 +303,8 @@ class FailoverRisksTest {
 
     @Test
     void anAnnouncedAddressThatThePeersDoNotReachIsOneRisk() {
-        SentinelReadinessInfo.Peer inBridge = new SentinelReadinessInfo.Peer(id(3), new Endpoint("172.17.0.2", 26379), true);
+        SentinelReadinessInfo.Peer inBridge =
+                new SentinelReadinessInfo.Peer(id(3), new Endpoint("172.17.0.2", 26379), true);
         Stream.of(sentinel(1), sentinel(2)).forEach(at -> says(at, healthy(), 2, peersOf(at, inBridge)));
 
         assertOneRisk("10.8.0.3:26379 announces 172.17.0.2:26379", "announce-ip 10.8.0.3");

@@ -154,7 +154,8 @@ class ChannelsTest {
             deliver(written, message(MessageLine.Kind.OVER, Event.Level.ERROR, "backend_down", 1));
 
             assertThat(firing(port)).containsExactly("node1:80");
-            assertThat(deliver(written, Message.test("node1", Instant.now()))).isInstanceOf(DeliveryOutcome.Delivered.class);
+            assertThat(deliver(written, Message.test("node1", Instant.now())))
+                    .isInstanceOf(DeliveryOutcome.Delivered.class);
         }
     }
 

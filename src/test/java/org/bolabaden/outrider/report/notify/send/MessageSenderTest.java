@@ -259,7 +259,8 @@ class MessageSenderTest {
         Assumptions.assumeTrue(
                 MailServer.isInstalled(), "aiosmtpd is absent: install the Debian package python3-aiosmtpd");
         try (MailServer smtp = new MailServer(directory)) {
-            DeliveryOutcome outcome = courier.deliver(oneDown(), mail(smtp, MailTls.NONE, Optional.empty(), Optional.empty()));
+            DeliveryOutcome outcome =
+                    courier.deliver(oneDown(), mail(smtp, MailTls.NONE, Optional.empty(), Optional.empty()));
 
             assertThat(outcome).isInstanceOf(DeliveryOutcome.Delivered.class);
             assertThat(smtp.mails().getFirst())

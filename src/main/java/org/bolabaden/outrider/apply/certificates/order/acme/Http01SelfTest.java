@@ -60,7 +60,9 @@ public final class Http01SelfTest {
             Thread.sleep(PAUSES.after(tries));
             result = fetch(
                     addresses,
-                    result.misses().stream().map(Http01TokenFetcher.Miss::address).toList());
+                    result.misses().stream()
+                            .map(Http01TokenFetcher.Miss::address)
+                            .toList());
         }
         return result;
     }

@@ -17,7 +17,8 @@ public record Http01Solver(Http01SelfTestResult test, Optional<String> obstacle,
      *
      * @param refused whether the authority has refused the last order of the name
      */
-    public static boolean needsPort(AcmeChallengeReachability.Barrier barrier, Http01SelfTestResult test, boolean refused) {
+    public static boolean needsPort(
+            AcmeChallengeReachability.Barrier barrier, Http01SelfTestResult test, boolean refused) {
         return switch (barrier) {
             case NONE -> false;
             case POSSIBLE -> refused || test.misses().stream().anyMatch(Http01TokenFetcher.Miss::answered);

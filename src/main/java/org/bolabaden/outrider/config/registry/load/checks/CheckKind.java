@@ -2,9 +2,9 @@ package org.bolabaden.outrider.config.registry.load.checks;
 
 import java.util.List;
 import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 
 /** One kind of check: the keys that are specific to it, and how a check is built from them. */
 public interface CheckKind {

@@ -9,9 +9,9 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 
@@ -86,7 +86,8 @@ public final class CheckSchema {
         return parts(fields, ALL, Check.Several.Mode.ALL).or(() -> parts(fields, ANY, Check.Several.Mode.ANY));
     }
 
-    private static Optional<RawCheck.Parts> parts(DecodedMapping fields, Key<List<RawCheck>> key, Check.Several.Mode mode) {
+    private static Optional<RawCheck.Parts> parts(
+            DecodedMapping fields, Key<List<RawCheck>> key, Check.Several.Mode mode) {
         List<RawCheck> written = fields.list(key);
         if (written.size() > Check.Several.MAX) {
             fields.error(key, "too many checks, expected at most " + Check.Several.MAX);

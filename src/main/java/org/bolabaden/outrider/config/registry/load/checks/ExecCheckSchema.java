@@ -3,9 +3,9 @@ package org.bolabaden.outrider.config.registry.load.checks;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedSchema;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 import org.bolabaden.outrider.config.registry.yaml.ExecCommandSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 
 /** Describes the keys of a check that runs a command. */
 final class ExecCheckSchema implements CheckKind {

@@ -7,20 +7,20 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
 import org.bolabaden.outrider.config.registry.checks.ExpectedHeaderValue;
-import org.bolabaden.outrider.config.registry.checks.Regex;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
+import org.bolabaden.outrider.config.registry.checks.Regex;
 import org.bolabaden.outrider.config.registry.checks.TcpExpectation;
 import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
-import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Inheritable;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
 
 /** Describes {@code expect:}, which is a mapping for checks over HTTP and a text for those over TCP. */
@@ -46,7 +46,9 @@ final class ExpectedResponseSchema {
                     .map(Regex::new),
             "An RE2 expression that matches somewhere in the first 64 KiB of the body.");
     private static final Key<Map<String, ExpectedHeaderValue>> HEADERS = Key.optional(
-            "headers", HeadersSchema.EXPECTED_ONES, "Required response headers: the exact value, or ~ and an RE2 expression.");
+            "headers",
+            HeadersSchema.EXPECTED_ONES,
+            "Required response headers: the exact value, or ~ and an RE2 expression.");
     private static final Key<Map<String, String>> JSON = Key.optional(
             "json", HeadersSchema.JSON, "Values in a JSON body of at most 64 KiB, by JSON pointer: {/status: UP}.");
     private static final Key<Map<String, ExpectedHeaderValue>> IDENTITY = Key.optional(
@@ -65,7 +67,9 @@ final class ExpectedResponseSchema {
         public Object over(Object far) {
             return far instanceof Expected other
                     ? new Expected(
-                            http.map(near -> other.http.orElse(DecodedValues.NONE).under(near))
+                            http.map(near -> other.http
+                                            .orElse(DecodedValues.NONE)
+                                            .under(near))
                                     .or(other::http),
                             tcp.or(other::tcp))
                     : this;

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.config.registry.load.checks;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
-import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.Key;
 
 /** Describes the keys of a gRPC check. */
 final class GrpcCheckSchema implements CheckKind {

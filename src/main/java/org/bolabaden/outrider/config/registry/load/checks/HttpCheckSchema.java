@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
+import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
-import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.Key;
 
 /** Describes the keys of an HTTP check. */
 final class HttpCheckSchema implements CheckKind {
@@ -61,8 +61,8 @@ final class HttpCheckSchema implements CheckKind {
 
     @Override
     public Check build(Check.Common common, DecodedValues own) {
-        boolean isWritten =
-                Stream.of(PATH, METHOD, HEADERS, FOLLOW, ExpectedResponseSchema.KEY).anyMatch(own::has);
+        boolean isWritten = Stream.of(PATH, METHOD, HEADERS, FOLLOW, ExpectedResponseSchema.KEY)
+                .anyMatch(own::has);
         return new Check.Http(
                 common,
                 new Check.Http.Request(
@@ -71,7 +71,8 @@ final class HttpCheckSchema implements CheckKind {
                         own.get(HOST),
                         own.get(HEADERS).orElse(Map.of()),
                         own.value(FOLLOW)),
-                ExpectedResponseSchema.overHttp(own, isWritten ? HttpStatusRanges.DEFAULT : HttpStatusRanges.ANY_ANSWER),
+                ExpectedResponseSchema.overHttp(
+                        own, isWritten ? HttpStatusRanges.DEFAULT : HttpStatusRanges.ANY_ANSWER),
                 own.get(TlsOptionsSchema.TLS),
                 own.value(VERSION));
     }

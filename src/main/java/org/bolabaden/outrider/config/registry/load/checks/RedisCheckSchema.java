@@ -6,10 +6,10 @@ import java.util.List;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 import org.bolabaden.outrider.support.secret.LoginCredentials;
 
 /** Describes the keys of a Redis check. */

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.config.registry.load.checks;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 
 /** Describes the keys of a TCP check. */
 final class TcpCheckSchema implements CheckKind {

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 
 /** Describes the keys of a check of a TLS handshake. */
 final class TlsHandshakeCheckSchema implements CheckKind {

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.checks.ExpectedHeaderValue;
 import org.bolabaden.outrider.config.registry.checks.Regex;
+import org.bolabaden.outrider.config.registry.yaml.DictionarySchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
-import org.bolabaden.outrider.config.registry.yaml.DictionarySchema;
 import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
 
 /** Describes mappings in a check's request and expectation whose keys the user chooses. */

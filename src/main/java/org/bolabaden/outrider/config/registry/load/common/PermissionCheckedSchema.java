@@ -17,8 +17,8 @@ import org.bolabaden.outrider.config.registry.yaml.Yaml;
  * @param form the schema without the restriction
  * @param refusal returns why a value is not allowed, or empty if it is allowed
  */
-public record PermissionCheckedSchema<T>(Schema<T> form, BiFunction<ServicesYamlPermissionCheck, T, Optional<String>> refusal)
-        implements Schema<T> {
+public record PermissionCheckedSchema<T>(
+        Schema<T> form, BiFunction<ServicesYamlPermissionCheck, T, Optional<String>> refusal) implements Schema<T> {
     /** Restricts a path to the files that the registry may read. */
     public static Schema<Path> file(Schema<Path> form) {
         return new PermissionCheckedSchema<>(form, ServicesYamlPermissionCheck::ofFile);

@@ -4,17 +4,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.BackendProtocol;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
-import org.bolabaden.outrider.config.registry.BackendProtocol;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /**
@@ -117,7 +117,7 @@ final class BackendProtocolSchema {
      */
     private static Stream<Check> checksOfTrafficPort(RawService service, Check check) {
         return (check instanceof Check.Several several ? several.parts().stream() : Stream.of(check))
-                .filter(one ->
-                        service.section() == ServicesYamlSection.HTTP && !one.common().elsewhere());
+                .filter(one -> service.section() == ServicesYamlSection.HTTP
+                        && !one.common().elsewhere());
     }
 }

@@ -9,10 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
-import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
@@ -52,7 +52,8 @@ public final class BackendSchema {
             schema -> schema.put(
                     "pattern", "^(\\[[0-9A-Fa-f:.]+\\]|[A-Za-z0-9_.-]+):[0-9]{1,5}$|^[Hh][Tt][Tt][Pp][Ss]?://.+$"));
 
-    static final Schema<RawBackend> FORM = new ScalarOrMappingSchema<>(IN_A_WORD, IN_FULL.preparedBy(BackendSchema::split));
+    static final Schema<RawBackend> FORM =
+            new ScalarOrMappingSchema<>(IN_A_WORD, IN_FULL.preparedBy(BackendSchema::split));
 
     private BackendSchema() {}
 

@@ -21,9 +21,9 @@ import org.bolabaden.outrider.config.registry.values.MaintenanceWindow.Recurring
 import org.bolabaden.outrider.config.registry.values.MaintenanceWindow.Span;
 import org.bolabaden.outrider.config.registry.values.MaintenanceWindow.Timing;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 

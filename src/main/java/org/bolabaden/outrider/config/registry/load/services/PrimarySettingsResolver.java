@@ -12,9 +12,9 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.services.PrimarySchema.Choice;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
@@ -29,7 +29,8 @@ record PrimarySettingsResolver(NodeLookup nodes, ErrorCollector mistakes) {
     /** Returns how the service's primary is determined, or empty if it has no primary. */
     Optional<PrimaryDetectionMethod> source(DecodedValues written, Check check, List<Backend> backends) {
         Optional<PrimaryDetectionMethod> sentinels = written.get(PrimarySchema.SENTINEL)
-                .map(sentinel -> new PrimaryDetectionMethod.Sentinels(SentinelSchema.resolve(sentinel, nodes, mistakes)));
+                .map(sentinel ->
+                        new PrimaryDetectionMethod.Sentinels(SentinelSchema.resolve(sentinel, nodes, mistakes)));
         return sentinels.or(() -> written.located(PrimarySchema.PRIMARY)
                 .flatMap(choice ->
                         choice.value().equals(Choice.ROLE) ? Optional.of(byRole(check)) : named(choice, backends)));

@@ -11,16 +11,16 @@ import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedSchem
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.DictionarySchema;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
-import org.bolabaden.outrider.config.registry.yaml.DictionarySchema;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 
 /** Describes services.yaml, and the files that it includes. */
 public final class RegistrySchema {
@@ -56,7 +56,8 @@ public final class RegistrySchema {
             Key.optional("tcp", OF_SECTION, "What tcp services inherit. Overrides the general defaults.");
     static final Key<DecodedValues> DEFAULTS = Key.optional(
             "defaults",
-            FixedKeyMappingSchema.of("a mapping with check, http or tcp", List.of(CHECK, OF_HTTP, OF_TCP), fields -> fields),
+            FixedKeyMappingSchema.of(
+                    "a mapping with check, http or tcp", List.of(CHECK, OF_HTTP, OF_TCP), fields -> fields),
             "What all services inherit.");
     static final Key<Boolean> ALLOW_SHRINK = ScalarSchemas.flag(
             "allow_shrink",
@@ -146,7 +147,8 @@ public final class RegistrySchema {
                 Optional.empty());
     }
 
-    private static Optional<RawService> readPool(RawService service, Located<DecodedValues> pool, ErrorCollector mistakes) {
+    private static Optional<RawService> readPool(
+            RawService service, Located<DecodedValues> pool, ErrorCollector mistakes) {
         ServiceName primary = service.name().value();
         String name = primary.value() + ENDING;
         if (ServiceSchema.TCP_NAME.parse(name).isEmpty()) {

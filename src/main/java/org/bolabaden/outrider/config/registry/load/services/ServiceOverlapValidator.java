@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.DuplicateNameChecker;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.DuplicateNameChecker;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 
 /**
  * Checks that each request and each connection matches only one service, and that services which share a host or a port
@@ -125,7 +125,9 @@ final class ServiceOverlapValidator {
         if (!value.apply(other.site().entrance())
                 .equals(value.apply(service.site().entrance()))) {
             mistakes.add(
-                    at, "shares a " + shared + " with " + other.name() + ", expected the same " + key + " in both services");
+                    at,
+                    "shares a " + shared + " with " + other.name() + ", expected the same " + key
+                            + " in both services");
         }
     }
 }

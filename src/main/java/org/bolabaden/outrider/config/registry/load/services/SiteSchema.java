@@ -16,15 +16,15 @@ import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedSchem
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.common.TraefikNameSchemas;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.DictionarySchema;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
-import org.bolabaden.outrider.config.registry.yaml.DictionarySchema;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
 
 /** Describes the keys of a service that say what the proxy does for it. */
 public final class SiteSchema {
@@ -148,7 +148,9 @@ public final class SiteSchema {
             PermissionCheckedSchema.file(FilePathSchemas.PLAIN_FORM),
             "PEM file with a certificate and its key. With it, HAProxy terminates TLS for this service.");
     public static final Key<List<String>> ACCEPT_PROXY = Key.optional(
-            "accept_proxy", AccessControlSchema.ADDRESSES, "The addresses of proxies in front that send the PROXY protocol.");
+            "accept_proxy",
+            AccessControlSchema.ADDRESSES,
+            "The addresses of proxies in front that send the PROXY protocol.");
 
     private static final Key<Boolean> PUBLIC = ScalarSchemas.flag(
             "public",
@@ -273,7 +275,8 @@ public final class SiteSchema {
         }
         if (service.primary().isPresent()) {
             refuse.accept(
-                    MAX_SESSIONS, "would leave clients queued for the former primary after a failover, expected maxclients in Redis instead");
+                    MAX_SESSIONS,
+                    "would leave clients queued for the former primary after a failover, expected maxclients in Redis instead");
             refuse.accept(
                     BackendProtocolSchema.SEND_PROXY,
                     "Redis does not know the PROXY protocol, expected a service without it");

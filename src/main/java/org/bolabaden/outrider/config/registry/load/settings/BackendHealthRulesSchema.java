@@ -9,12 +9,12 @@ import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSetting
 import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSettings.FlapDamping;
 import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSettings.IsolationGuard;
 import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSettings.SlowPace;
-import org.bolabaden.outrider.config.registry.yaml.DurationText;
-import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
+import org.bolabaden.outrider.config.registry.yaml.DurationText;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -58,7 +58,8 @@ final class BackendHealthRulesSchema {
     private static final Key<Optional<FlapDamping>> FLAP = Key.optional(
                     "flap",
                     new ScalarOrMappingSchema<>(
-                            ScalarSchemas.<Optional<FlapDamping>>onOrOff(HealthCheckDampingSettings.DEFAULT.flap(), Optional.empty()),
+                            ScalarSchemas.<Optional<FlapDamping>>onOrOff(
+                                    HealthCheckDampingSettings.DEFAULT.flap(), Optional.empty()),
                             FixedKeyMappingSchema.checked(
                                     "a mapping such as {half_life: 90s, suppress: 2400, reuse: 1500}",
                                     List.of(HALF_LIFE, SUPPRESS, REUSE, CEILING),

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings.Method;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
-import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.Key;
 
 /** Describes distribution.yaml. */
 public final class DistributionSchema {

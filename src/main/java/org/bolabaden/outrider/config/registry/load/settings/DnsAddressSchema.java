@@ -10,11 +10,11 @@ import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.common.UrlSchemas;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.AddressSource;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
-import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.support.names.HostName;
@@ -43,7 +43,10 @@ final class DnsAddressSchema {
             new ListSchema<>(UrlSchemas.of("an echo service"), 1, "a list of URLs"),
             "URLs that answer with your address and nothing else. For IPv6, include IPv6-only URLs.");
     private static final Key<Integer> AGREE = Key.optional(
-            "agree", ScalarSchemas.wholeNumber("a number of services", 1, 16), 2, "How many echo URLs must return the same address.");
+            "agree",
+            ScalarSchemas.wholeNumber("a number of services", 1, 16),
+            2,
+            "How many echo URLs must return the same address.");
 
     static final Schema<AddressSource> FORM = new ScalarOrMappingSchema<>(
             LITERAL.map(address -> new AddressSource.Static(List.of(address))),

@@ -20,12 +20,12 @@ import org.bolabaden.outrider.config.registry.settings.DnsSettings.EdgeCheck;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.Rfc2136;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.Withdrawal;
-import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
@@ -80,7 +80,8 @@ final class DnsSchema {
     private static final Key<Duration> INTERVAL = Key.optional(
             "interval", ScalarSchemas.duration("1s", "1h"), Duration.ofMinutes(1), "How often the zone is read.");
 
-    private static final Key<Boolean> ON_DRAIN = ScalarSchemas.flag("drain", true, "Withdraw the records while this node is drained.");
+    private static final Key<Boolean> ON_DRAIN =
+            ScalarSchemas.flag("drain", true, "Withdraw the records while this node is drained.");
     private static final Key<URI> CHECK = Key.optional(
             "check",
             UrlSchemas.of("a check of the proxies"),
@@ -117,7 +118,8 @@ final class DnsSchema {
             "after", ScalarSchemas.duration("1m", "7d"), "How long a majority of the nodes must see the node down.");
     private static final Key<Duration> DEAD_PEERS = Key.optional(
             "withdraw_dead_peers",
-            FixedKeyMappingSchema.of("a mapping such as {after: 1m}", List.of(DEAD_AFTER), fields -> fields.value(DEAD_AFTER)),
+            FixedKeyMappingSchema.of(
+                    "a mapping such as {after: 1m}", List.of(DEAD_AFTER), fields -> fields.value(DEAD_AFTER)),
             "Remove the records of a dead node. Default: never; the installer writes `{after: 1m}`.");
 
     private static final Key<Endpoint> SERVER =
@@ -221,8 +223,8 @@ final class DnsSchema {
             written.addresses().forEach(one -> there.add(RecordType.of(one)));
             types.stream()
                     .filter(type -> !there.contains(type))
-                    .forEach(type -> fields.error(
-                            "'types' has " + type + ", and 'address' has none of that kind; expected such an address, or remove that type"));
+                    .forEach(type -> fields.error("'types' has " + type
+                            + ", and 'address' has none of that kind; expected such an address, or remove that type"));
             types.addAll(types.isEmpty() ? there : Set.of());
         }
         if (types.isEmpty()) {
@@ -238,7 +240,8 @@ final class DnsSchema {
 
     private static DnsSettings.Provider cloudflare(DecodedMapping fields) {
         if (fields.value(PROXIED) && fields.has(TTL)) {
-            fields.error("'ttl' has no effect with 'proxied: true', because Cloudflare sets the TTL; remove 'ttl' or 'proxied'");
+            fields.error(
+                    "'ttl' has no effect with 'proxied: true', because Cloudflare sets the TTL; remove 'ttl' or 'proxied'");
         }
         return new Cloudflare(
                 fields.value(API_URL),

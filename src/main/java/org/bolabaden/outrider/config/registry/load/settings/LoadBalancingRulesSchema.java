@@ -7,10 +7,10 @@ import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings.LatencyWeights;
 import org.bolabaden.outrider.config.registry.values.Percent;
-import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
-import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
 
 /** Describes the keys of {@code health_checks:} that judge a pool as a whole. */
 final class LoadBalancingRulesSchema {

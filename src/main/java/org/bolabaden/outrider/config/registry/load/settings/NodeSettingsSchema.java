@@ -23,9 +23,9 @@ import org.bolabaden.outrider.config.registry.settings.ServicesYamlPermissions;
 import org.bolabaden.outrider.config.registry.settings.StatusPageSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 
 /** Describes watcher.yaml. */
 public final class NodeSettingsSchema {

@@ -22,9 +22,9 @@ import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Targ
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Token;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Webhook;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;

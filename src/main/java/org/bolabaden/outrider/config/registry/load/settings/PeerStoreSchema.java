@@ -11,9 +11,9 @@ import org.bolabaden.outrider.config.registry.load.common.UrlSchemas;
 import org.bolabaden.outrider.config.registry.settings.SharedStoreSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.secret.LoginCredentials;
@@ -36,9 +36,7 @@ public final class PeerStoreSchema {
             "/outrider/");
 
     private static final ScalarSchema<String> PREFIX_FORM = ScalarSchemas.matching(
-            "a key prefix",
-            "1 to 64 of letters, digits and any of / : . _ - { }",
-            "[A-Za-z0-9/:._{}-]{1,64}");
+            "a key prefix", "1 to 64 of letters, digits and any of / : . _ - { }", "[A-Za-z0-9/:._{}-]{1,64}");
 
     private static final Key<ServiceName> SERVICE = Key.optional(
             "service",

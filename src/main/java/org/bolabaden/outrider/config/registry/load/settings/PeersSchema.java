@@ -14,9 +14,9 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings.Peer;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Peers;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
+import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 
 /** Describes {@code peers:}. */

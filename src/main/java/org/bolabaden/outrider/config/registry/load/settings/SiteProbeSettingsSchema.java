@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.settings.SiteProbeSettings;
-import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
-import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
 
 /** Describes {@code health_checks.front_door}. */
 final class SiteProbeSettingsSchema {

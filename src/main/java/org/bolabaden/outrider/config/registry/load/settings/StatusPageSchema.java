@@ -4,15 +4,15 @@ import java.util.List;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.settings.StatusPageSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Describes {@code status_page:}. */
 final class StatusPageSchema {
-    private static final Key<Endpoint> LISTEN =
-            Key.required("listen", ScalarSchemas.ENDPOINT, "The status page's listen address. Nothing else is served there.");
+    private static final Key<Endpoint> LISTEN = Key.required(
+            "listen", ScalarSchemas.ENDPOINT, "The status page's listen address. Nothing else is served there.");
     private static final Key<String> TITLE = Key.optional(
             "title",
             ScalarSchemas.matching("a title", "one line of 1 to 100 characters", ".{1,100}"),

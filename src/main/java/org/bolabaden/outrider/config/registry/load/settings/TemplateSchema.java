@@ -6,17 +6,18 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.services.BuiltinTemplateDetector;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.yaml.ExecCommandSchema;
 import org.bolabaden.outrider.config.registry.yaml.ErrorHints;
-import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ExecCommandSchema;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 
 /** Describes an entry of {@code templates:}. */
 final class TemplateSchema {
     private static final List<String> BUILTINS = Template.BUILTINS;
-    private static final Schema<List<String>> COMMAND = ExecCommandSchema.such("[\"systemctl\", \"reload\", \"haproxy\"]");
+    private static final Schema<List<String>> COMMAND =
+            ExecCommandSchema.such("[\"systemctl\", \"reload\", \"haproxy\"]");
     private static final Key<String> INPUT = Key.required(
             "input",
             ScalarSchema.text(

@@ -54,19 +54,17 @@ public final class ConfigurationWarnings {
             settings.statusPage().stream()
                     .flatMap(page -> page.services().stream())
                     .filter(name -> registry.service(name).isEmpty())
-                    .forEach(
-                            name -> advice.warn(
-                                    "status_page.services",
-                                    "names " + name
-                                            + ", which services.yaml lacks, so the status page shows it as"
-                                            + " unknown; expected the name of a service"));
+                    .forEach(name -> advice.warn(
+                            "status_page.services",
+                            "names " + name
+                                    + ", which services.yaml lacks, so the status page shows it as"
+                                    + " unknown; expected the name of a service"));
             registry.discovery().hosts().keySet().stream()
                     .sorted()
-                    .forEach(
-                            host -> advice.warn(
-                                    "http." + host,
-                                    "has no backends, so this node does not serve it; to find its backends from"
-                                            + " container labels, add 'discovery: {}' in watcher.yaml"));
+                    .forEach(host -> advice.warn(
+                            "http." + host,
+                            "has no backends, so this node does not serve it; to find its backends from"
+                                    + " container labels, add 'discovery: {}' in watcher.yaml"));
         }
         boolean anyPrimary = registry.services().values().stream()
                 .anyMatch(service -> service.primary().isPresent());
@@ -98,13 +96,12 @@ public final class ConfigurationWarnings {
                     .filter(service -> service.middlewares()
                             .filter(named -> !named.isEmpty())
                             .isPresent())
-                    .forEach(
-                            service -> warn(
-                                    service.section().key() + "." + service.name() + ".middlewares",
-                                    "work only in Traefik, and HAProxy serves " + service.name() + " without "
-                                            + service.middlewares().orElse(List.of())
-                                            + "; use only the template builtin:traefik-http, or keys that both"
-                                            + " proxies support, such as basic_auth"));
+                    .forEach(service -> warn(
+                            service.section().key() + "." + service.name() + ".middlewares",
+                            "work only in Traefik, and HAProxy serves " + service.name() + " without "
+                                    + service.middlewares().orElse(List.of())
+                                    + "; use only the template builtin:traefik-http, or keys that both"
+                                    + " proxies support, such as basic_auth"));
         }
     }
 
@@ -119,7 +116,8 @@ public final class ConfigurationWarnings {
     }
 
     private void check(SharedStoreSettings store, Registry registry) {
-        if (!(store instanceof SharedStoreSettings.Redis redis) || redis.address().isPresent()) {
+        if (!(store instanceof SharedStoreSettings.Redis redis)
+                || redis.address().isPresent()) {
             return;
         }
         List<ServiceName> primaries = registry.services().values().stream()

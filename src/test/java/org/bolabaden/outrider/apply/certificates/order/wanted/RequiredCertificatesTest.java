@@ -41,8 +41,8 @@ class RequiredCertificatesTest {
         Files.writeString(directory.resolve("services.yaml"), services);
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
         NodeSettings settings = files.settings();
-        Set<String> names =
-                HostNamesNeedingCertificates.of(new Configuration(settings, files.registry(settings), Instant.EPOCH), table, traefik);
+        Set<String> names = HostNamesNeedingCertificates.of(
+                new Configuration(settings, files.registry(settings), Instant.EPOCH), table, traefik);
         List<RequiredCertificate> wanted = RequiredCertificates.of(names, settings.node(), settings.dns(), true);
         return new OrderPlannerInput(wanted, Map.of(), List.of(), List.of(), Map.of())
                 .needed(_ -> dnsFails, Instant.EPOCH).stream()

@@ -15,10 +15,10 @@ import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSetting
 import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSettings.FlapDamping;
 import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSettings.IsolationGuard;
 import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSettings.SlowPace;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.config.registry.settings.SharedStoreSettings;
-import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.Percent;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -133,7 +133,8 @@ class NodeSettingsLoadTest {
                         true));
     }
 
-    private Optional<LoadBalancingSettings.LatencyWeights> latencyWeights(String written) throws ConfigurationException {
+    private Optional<LoadBalancingSettings.LatencyWeights> latencyWeights(String written)
+            throws ConfigurationException {
         return new ConfigurationFiles(directory)
                 .with("watcher.yaml", "health_checks: {latency_weights: " + written + "}")
                 .read()

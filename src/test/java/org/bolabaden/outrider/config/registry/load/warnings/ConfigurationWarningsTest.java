@@ -86,7 +86,8 @@ class ConfigurationWarningsTest {
         assertThat(advice(
                         "notify: [{slack: {url_file: s}, services: [redis, rdis]}]",
                         "check: {type: redis}, " + BACKENDS))
-                .containsExactly("notify.slack.services: no service is called rdis, so this filter entry matches no alerts; expected some of [redis]");
+                .containsExactly(
+                        "notify.slack.services: no service is called rdis, so this filter entry matches no alerts; expected some of [redis]");
     }
 
     @Test
@@ -97,8 +98,9 @@ class ConfigurationWarningsTest {
         assertThat(advice("{" + master + "peers: {via: redis, redis: {service: redis}}}", service))
                 .isEmpty();
         assertThat(advice("{" + master + "peers: {via: redis, redis: {service: cache}}}", service))
-                .containsExactly("peers.redis.service: is cache, and the services that have a primary are [redis], so"
-                        + " the peers cannot exchange reports; set it to a service that has a primary, or set peers.redis.address");
+                .containsExactly(
+                        "peers.redis.service: is cache, and the services that have a primary are [redis], so"
+                                + " the peers cannot exchange reports; set it to a service that has a primary, or set peers.redis.address");
         assertThat(advice("{" + master + "peers: {via: redis}}", BACKENDS))
                 .singleElement()
                 .asString()

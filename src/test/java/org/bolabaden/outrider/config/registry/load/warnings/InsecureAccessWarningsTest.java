@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
-import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.secret.UntrustedWriters;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,8 @@ class InsecureAccessWarningsTest {
         ConfigurationFiles files = new ConfigurationFiles(directory)
                 .with("watcher.yaml", "node: node1", "discovery: {}", "api: {listen: '10.8.0.1:1', token_file: t}")
                 .with("services.yaml", "version: 1", "nodes: {node1: {}, node2: {}}");
-        RegistryDistributionSettings none = new RegistryDistributionSettings(RegistryDistributionSettings.Method.NONE, Optional.empty());
+        RegistryDistributionSettings none =
+                new RegistryDistributionSettings(RegistryDistributionSettings.Method.NONE, Optional.empty());
 
         assertThat(InsecureAccessWarnings.of(files.read().settings(), files.registry(), none))
                 .singleElement()
@@ -56,7 +57,8 @@ class InsecureAccessWarningsTest {
             files.with("watcher.yaml", watcher.replaceFirst("\\{", "{node: node1, "));
         }
         RegistryDistributionSettings distribution = new RegistryDistributionSettings(
-                RegistryDistributionSettings.Method.valueOf(method.toUpperCase(java.util.Locale.ROOT)), Optional.empty());
+                RegistryDistributionSettings.Method.valueOf(method.toUpperCase(java.util.Locale.ROOT)),
+                Optional.empty());
 
         List<String> lines = InsecureAccessWarnings.of(files.read().settings(), files.registry(), distribution);
 
