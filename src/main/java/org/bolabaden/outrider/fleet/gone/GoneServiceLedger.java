@@ -92,7 +92,7 @@ public record GoneServiceLedger(
                 .sorted(Comparator.comparing(ForgottenServiceTombstone::at)
                         .reversed()
                         .thenComparing(ForgottenServiceTombstone::copy))
-                .limit(GoneServicesReportJson.MAX)
+                .limit(GoneReportJson.MAX)
                 .toList();
     }
 

@@ -21,7 +21,7 @@ public final class GoneServicesFile {
     private GoneServicesFile() {}
 
     @RegisterForReflection
-    private record Stored(List<OfNode> nodes, List<GoneServicesReportJson.Forgotten> forgotten) implements JsonRecord {
+    private record Stored(List<OfNode> nodes, List<GoneReportJson.Forgotten> forgotten) implements JsonRecord {
 
         GoneServiceLedger toLedger() {
             Map<NodeName, List<MissingServiceNotice>> missing = new TreeMap<>();
@@ -29,17 +29,16 @@ public final class GoneServicesFile {
                     .filter(one -> HostName.isValid(one.node()))
                     .forEach(one -> missing.put(
                             new NodeName(one.node()),
-                            new GoneServicesReportJson(one.missing(), List.of())
+                            new GoneReportJson(one.missing(), List.of())
                                     .toReport()
                                     .missing()));
             return new GoneServiceLedger(
-                    missing,
-                    new GoneServicesReportJson(List.of(), forgotten).toReport().forgotten());
+                    missing, new GoneReportJson(List.of(), forgotten).toReport().forgotten());
         }
     }
 
     @RegisterForReflection
-    private record OfNode(String node, List<GoneServicesReportJson.Missing> missing) implements SkipIfInvalidRecord {}
+    private record OfNode(String node, List<GoneReportJson.Missing> missing) implements SkipIfInvalidRecord {}
 
     /**
      * Reads the file; nothing is gone if it does not exist.
@@ -57,14 +56,14 @@ public final class GoneServicesFile {
                         .map(one -> new OfNode(
                                 one.getKey().value(),
                                 one.getValue().stream()
-                                        .map(GoneServicesReportJson.Missing::of)
+                                        .map(GoneReportJson.Missing::of)
                                         .toList()))
                         .toList();
         FILE.write(
                 stateDirectory.resolve(NAME),
                 new Stored(
                         nodes,
-                        GoneServicesReportJson.of(new GoneServicesReport(List.of(), ledger.forgotten()))
+                        GoneReportJson.of(new GoneServicesReport(List.of(), ledger.forgotten()))
                                 .forgotten()));
     }
 }

@@ -27,8 +27,8 @@ import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventoryJson;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisementJson;
 import org.bolabaden.outrider.fleet.docker.ReplicaContainerInfo;
 import org.bolabaden.outrider.fleet.docker.services.PublishedServicesJson;
+import org.bolabaden.outrider.fleet.gone.GoneReportJson;
 import org.bolabaden.outrider.fleet.gone.GoneServicesReport;
-import org.bolabaden.outrider.fleet.gone.GoneServicesReportJson;
 import org.bolabaden.outrider.fleet.routing.ServiceContainers;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReportJson;
 import org.bolabaden.outrider.fleet.routing.reports.HolderReportJson;
@@ -78,11 +78,11 @@ public record NodeReportJson(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FaultJson> faults,
         Optional<String> edition,
         Optional<JsonNode> certificates,
-        Optional<GoneServicesReportJson> gone,
+        Optional<GoneReportJson> gone,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> addresses,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> interfaces,
         Optional<HolderReportJson> holders,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AlertDeliveryReportJson> receivers,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ReceiverReportJson> receivers,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Runs> runs,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ejected)
         implements JsonRecord {
@@ -204,11 +204,11 @@ public record NodeReportJson(
                 view.certificates().map(held -> tree(held, NodeCertificateInventoryJson::write)),
                 view.gone().equals(GoneServicesReport.NONE)
                         ? Optional.empty()
-                        : Optional.of(GoneServicesReportJson.of(view.gone())),
+                        : Optional.of(GoneReportJson.of(view.gone())),
                 view.addresses().stream().limit(MAX_ADDRESSES).toList(),
                 view.interfaces().stream().sorted().toList(),
                 view.holders().map(HolderReportJson::of),
-                view.receivers().stream().map(AlertDeliveryReportJson::of).toList(),
+                view.receivers().stream().map(ReceiverReportJson::of).toList(),
                 Runs.of(view.runs()),
                 view.ejected().stream().sorted().toList());
     }
@@ -289,7 +289,7 @@ public record NodeReportJson(
                         .limit(MAX_FAULTS)
                         .flatMap(one -> one.toFault().stream())
                         .toList(),
-                gone.map(GoneServicesReportJson::toReport).orElse(GoneServicesReport.NONE),
+                gone.map(GoneReportJson::toReport).orElse(GoneServicesReport.NONE),
                 addresses.stream()
                         .limit(MAX_ADDRESSES)
                         .filter(HostName::isAddress)
@@ -300,7 +300,7 @@ public record NodeReportJson(
                         .map(ObservedNodeAddresses::plain)
                         .collect(Collectors.toSet()),
                 holders.map(HolderReportJson::toReport),
-                receivers.stream().map(AlertDeliveryReportJson::toReport).toList(),
+                receivers.stream().map(ReceiverReportJson::toReport).toList(),
                 Runs.toContainers(runs),
                 Set.copyOf(ejected));
     }

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedSta
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
-import org.bolabaden.outrider.fleet.gone.GoneServicesReportJson;
+import org.bolabaden.outrider.fleet.gone.GoneReportJson;
 import org.bolabaden.outrider.fleet.holder.PeerElectionReports;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReportJson;
 import org.bolabaden.outrider.fleet.routing.reports.HolderReportJson;
@@ -136,7 +136,7 @@ final class DecidingNode {
                         report.offers(),
                         report.containers(),
                         ClaimAgeReportJson.read(ages),
-                        GoneServicesReportJson.of(report.gone()).toReport(),
+                        GoneReportJson.of(report.gone()).toReport(),
                         HolderReportJson.of(report.holders()).toReport()));
         return this;
     }

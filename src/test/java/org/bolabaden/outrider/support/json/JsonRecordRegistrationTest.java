@@ -74,7 +74,7 @@ class JsonRecordRegistrationTest {
                                 .anyMatch(access -> access.getTargetOwner().isAssignableTo(ObjectMapper.class)
                                         && access.getName().matches("<init>|builder")))
                         .map(type -> type.getName().replaceFirst("[$].*", "").replaceFirst(".*[.]", "")))
-                .containsOnly("SharedMapper", "Json", "BodyMatcher", "FileAdapter");
+                .containsOnly("SharedMapper", "Json", "BodyMatcher", "FileConfigParser");
     }
 
     private static Set<Class<?>> bound() {

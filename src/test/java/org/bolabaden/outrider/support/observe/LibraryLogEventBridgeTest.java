@@ -34,7 +34,7 @@ class LibraryLogEventBridgeTest {
 
         assertThat(events).hasSize(1).allMatch(event -> event.name().equals("internal_fault"));
         assertThat(reasons().getFirst())
-                .contains("io.example.Client", "IllegalStateException", "LibraryLogTest")
+                .contains("io.example.Client", "IllegalStateException", "LibraryLogEventBridgeTest")
                 .doesNotContain("s3cret");
     }
 

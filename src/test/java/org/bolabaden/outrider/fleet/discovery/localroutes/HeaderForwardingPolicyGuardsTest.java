@@ -10,7 +10,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Test;
 
 /** When the middlewares of the first node's entry point count as the same as those of the owner's. */
-class HeaderHopJudgeGuardsTest {
+class HeaderForwardingPolicyGuardsTest {
     private static JudgedTraefik withAtTheEntryPoint(String middlewares) {
         return JudgedTraefik.usual()
                 .entryPoint("websecure", "address: ':443', http: {middlewares: [" + middlewares + "]}")

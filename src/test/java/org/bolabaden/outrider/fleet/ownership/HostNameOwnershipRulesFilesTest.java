@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which hosts services.yaml forbids to a node's labels, and what the operator is told. */
-class NameOwnersFilesTest {
+class HostNameOwnershipRulesFilesTest {
     @TempDir
     Path directory;
 

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 
 /** A {@link GoneServicesReport} as JSON. An invalid entry is left out, and the others hold. */
 @RegisterForReflection(ignoreNested = false)
-public record GoneServicesReportJson(
+public record GoneReportJson(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Missing> missing,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Forgotten> forgotten)
         implements JsonRecord {
@@ -83,8 +83,8 @@ public record GoneServicesReportJson(
         return time.getEpochSecond() >= 0 && time.getEpochSecond() < LATEST_SECOND;
     }
 
-    public static GoneServicesReportJson of(GoneServicesReport report) {
-        return new GoneServicesReportJson(
+    public static GoneReportJson of(GoneServicesReport report) {
+        return new GoneReportJson(
                 report.missing().stream().map(Missing::of).toList(),
                 report.forgotten().stream()
                         .map(note -> new Forgotten(note.node().value(), note.id(), note.at(), note.over()))

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node at a public address is told what is open there, and its Sentinel has a password. */
 @Tag("slow")
-class PublicAddressClassifierTest {
+class PublicAddressTest {
     private static final String PUBLIC = "203.0.113.5";
     private static final String START_SENTINEL = """
             cd /var/lib/bolabaden/sentinel

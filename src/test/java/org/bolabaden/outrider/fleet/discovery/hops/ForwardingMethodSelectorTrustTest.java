@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When node1 may pass a login that reads X-Forwarded-For on to node3 by headers, so that no visitor can forge an address. */
-class HopChoicesTrustTest {
+class ForwardingMethodSelectorTrustTest {
     private static final String CDN = "198.51.100.0/24";
     private static final HeaderForwardingRequirements LOGIN =
             HeaderForwardingRequirements.of(Level.FORWARDED, "sso@file reads the header", false);

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What an offered route tells the other nodes of its routers and its service. */
-class OfferCollectorRoutesTest {
+class AdvertisedRouteCollectorRoutesTest {
     private final JudgedTraefik traefik = JudgedTraefik.usual();
 
     @ParameterizedTest

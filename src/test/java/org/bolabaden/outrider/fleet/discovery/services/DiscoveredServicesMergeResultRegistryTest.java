@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The registry that node1 runs: the services of its files, the discovered ones, and the requests that it refuses. */
-class SharedServicesRegistryTest {
+class DiscoveredServicesMergeResultRegistryTest {
     private static final AdvertisedRoute PAGES = label("pages", WHOLE, 10);
     private static final String WRITTEN = """
             http: {wiki: {hosts: [wiki.example.org], backends: ["node1:8081"]}}

@@ -33,7 +33,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 
 /** Which ways node1 has to prove and which links it watches, given the other nodes' offers. */
-class HopChoicesQuestionsTest {
+class ForwardingMethodSelectorQuestionsTest {
     private static final Endpoint BIND = new Endpoint("127.0.0.1", 9444);
     private static final AdvertisedRoute SHOP = route("shop.example.org");
 

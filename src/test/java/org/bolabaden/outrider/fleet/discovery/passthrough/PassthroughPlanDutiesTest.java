@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a node grants, proves, watches and closes besides passing names on. */
-class PassPlanDutiesTest {
+class PassthroughPlanDutiesTest {
     private static final SniName MAIL = new SniName("mail.example.org", SniName.VISITORS);
     private static final String MAIL_ROUTER = "rule: 'HostSNI(`mail.example.org`)', service: other";
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which routers stay at home for their entry point or their rule, and what the operator and the other nodes are told. */
-class OfferCollectorHomeTest {
+class AdvertisedRouteCollectorHomeTest {
     private static final String REDIRECTING =
             "address: ':80', http: {redirections: {entryPoint: {to: websecure, priority: 100}}}";
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When node1 counts a move as under way. Its ways to node2 at 10.8.0.2 and to node3 at 10.8.0.3 were proven. */
-class NodeMovesRestTest {
+class NodeAddressTransitionsRestTest {
     private static final NodeName BEECH = new NodeName("beech");
 
     @TempDir

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.junit.jupiter.api.Test;
 
 /** The settings of a router and of what it leads to that leave it out, close its service, or get a comment. */
-class TraefikRouterPlanTest {
+class TraefikRoutersTest {
     private static final String LOGIN = "login: {basicAuth: {usersFile: staff}}";
 
     @Test

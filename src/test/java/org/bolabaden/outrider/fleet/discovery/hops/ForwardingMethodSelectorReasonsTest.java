@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What node1 reports of its hop to another node: the kind, the remedy, and whether the hop counts as broken. */
-class HopChoicesReasonsTest {
+class ForwardingMethodSelectorReasonsTest {
     private static final AdvertisedRoute SHOP = route("shop.example.org");
 
     private final HopChoicesFleet fleet = new HopChoicesFleet();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code outrider explain} says of routers that are not shared, are refused or are gone. */
-class RequestRoutersAtHomeTest {
+class RequestRouterMatcherAtHomeTest {
     private static final AdvertisedRoute PAGES = label("pages", WHOLE, 10);
     private static final String NO_ROUTER = "no router";
 

@@ -9,8 +9,7 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /** An {@link AlertDeliveryReport} as JSON. What cannot be read counts as not delivered. */
 @RegisterForReflection(ignoreNested = false)
-record AlertDeliveryReportJson(String receiver, long ticket, List<DeliveredJson> delivered)
-        implements SkipIfInvalidRecord {
+record ReceiverReportJson(String receiver, long ticket, List<DeliveredJson> delivered) implements SkipIfInvalidRecord {
     private static final int LONGEST_HASH = 64;
 
     record DeliveredJson(String problem, String incident, String phase, String level, int messages)
@@ -33,8 +32,8 @@ record AlertDeliveryReportJson(String receiver, long ticket, List<DeliveredJson>
         }
     }
 
-    static AlertDeliveryReportJson of(AlertDeliveryReport report) {
-        return new AlertDeliveryReportJson(
+    static ReceiverReportJson of(AlertDeliveryReport report) {
+        return new ReceiverReportJson(
                 report.receiver(),
                 report.ticket(),
                 report.delivered().stream().map(DeliveredJson::of).toList());

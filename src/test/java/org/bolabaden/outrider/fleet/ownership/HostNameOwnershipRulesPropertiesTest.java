@@ -21,7 +21,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /** What holds for any claims, of few applications, paths and times so that they meet. */
 @Tag("untimed")
-class NameOwnersPropertiesTest {
+class HostNameOwnershipRulesPropertiesTest {
     private static final List<NodeName> NODES = List.of(ALDER, BIRCH, CEDAR);
     private static final int LAST_MINUTE = 6;
 
