@@ -38,8 +38,8 @@ public record RejectedHostNameClaim(Claim claim, Kind kind, Optional<Claim> hold
         return of(
                 claim,
                 Kind.GUARDED,
-                claim.description() + " has no access control, but " + holder + " had " + claim.host()
-                        + " first, with an IP allowlist or client certificates: give one of them"
+                claim.description() + " has no access control, but " + holder + " holds " + claim.host()
+                        + " with an IP allowlist or client certificates: give one of them"
                         + " another host name, or assign it to a node in services.yaml: " + owner(claim));
     }
 

@@ -79,6 +79,26 @@ class RoutingSimulationTest {
                 .endsWith("at rest: [DATABASE at [SHOP_DATABASE on node1]]");
     }
 
+    @Test
+    void aStoppedSiteWithMtlsKeepsItsNameFromAnOlderOpenRival() {
+        List<RoutingEvent> events = List.of(
+                new RoutingEvent(RoutingEvent.Kind.CONTAINER_STARTS, 0, 0, Image.OPEN, 1),
+                new RoutingEvent(RoutingEvent.Kind.FLEET_RESTS, 0, 0, Image.OPEN, 1),
+                new RoutingEvent(RoutingEvent.Kind.CONTAINER_STARTS, 1, 0, Image.CLIENT_CERTIFICATE, 1),
+                new RoutingEvent(RoutingEvent.Kind.FLEET_RESTS, 0, 0, Image.OPEN, 1),
+                new RoutingEvent(RoutingEvent.Kind.CONTAINER_STOPS, 1, 1, Image.CLIENT_CERTIFICATE, 1));
+
+        RoutingSimulation.Run run = RoutingSimulation.run(new RoutingSchedule(1, 3, true, events), Optional.empty());
+
+        assertThat(run.broken()).isEmpty();
+        assertThat(run.story())
+                .endsWith(
+                        "at rest: [FRONT_PAGE at [CLIENT_CERTIFICATE on node2], ADMIN_PAGE at [CLIENT_CERTIFICATE on node2]]",
+                        "CLIENT_CERTIFICATE on node2 stops",
+                        "everything is mended",
+                        "at rest: []");
+    }
+
     private static RoutingEvent ofDatabase(RoutingEvent.Kind kind, int node) {
         return new RoutingEvent(kind, node, 0, Image.SHOP_DATABASE, 1);
     }

@@ -54,17 +54,17 @@ record AuthBypassGuard(Map<SniName, List<Claim>> holds, DeadAndRenamedNodes node
     }
 
     /**
-     * Returns the refusal of an open claim to a host, if a passed name holds it. An HTTP router loses only to client certificates: it
-     * goes before a TCP router, as in one Traefik.
+     * Returns the refusal of an open claim to a host, if a passed name holds it. An HTTP router loses only to client certificates,
+     * whatever its age. It goes before a TCP router, as in one Traefik.
      */
     Optional<RejectedHostNameClaim> refusal(Claim claim) {
         if (claim.isGuarded()) {
             return Optional.empty();
         }
         return holdsAgainst(claim)
-                .filter(hold -> hold.isPassed() && hold.since().isBefore(claim.since()))
-                .filter(hold ->
-                        claim.source() == Claim.Source.OUTRIDER || hold.source() == Claim.Source.CLIENT_CERTIFICATE)
+                .filter(hold -> claim.source() == Claim.Source.OUTRIDER
+                        ? hold.isPassed() && hold.since().isBefore(claim.since())
+                        : hold.source() == Claim.Source.CLIENT_CERTIFICATE)
                 .findFirst()
                 .map(hold -> RejectedHostNameClaim.guarded(claim, hold.node()));
     }
