@@ -74,7 +74,7 @@ run_long() { # PART
 
 # Runs unit tests that generate their cases, with more cases than they take by themselves.
 generated() { # STAGE OPTION...
-    stage "$1" unit_tests "${@:2}" "-Doutrider.update-docs=$write"
+    stage "$1" unit_tests "${@:2}" "-Doutrider.update-docs=$write" "-Doutrider.test.compiler=$OPTIMISING"
 }
 
 # These tests start whole applications and Docker hosts, so they keep the machine's PATH.
