@@ -109,7 +109,7 @@ public final class CertificateStage implements Stage, FleetCertificates, FaultCa
         } catch (IOException failed) {
             return List.of(new CertificateFault(
                     CertificatePaths.TRAEFIK_FILE,
-                    "Traefik keeps certificates that are no longer renewed",
+                    "Traefik still has Outrider's certificates, which Outrider no longer renews",
                     FileErrorMessages.words(failed),
                     "Remove the file."));
         }

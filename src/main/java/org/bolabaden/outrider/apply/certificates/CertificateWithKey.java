@@ -58,7 +58,7 @@ public final class CertificateWithKey {
             return new CertificateWithKey(
                     facts, chain, text.toString(), PemFiles.block("PRIVATE KEY", key.getEncoded()));
         } catch (CertificateEncodingException broken) {
-            throw new UnusableCertificateException("the certificate cannot be encoded");
+            throw new UnusableCertificateException("the certificate is damaged: it cannot be encoded as DER");
         }
     }
 

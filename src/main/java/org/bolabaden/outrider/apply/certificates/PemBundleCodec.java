@@ -54,7 +54,8 @@ final class PemBundleCodec {
 
     private static CertificateWithKey one(MatchResult comment, ParsedPem pem) throws UnusableCertificateException {
         if (pem.keys().size() != 1 || !HostName.isValid(comment.group(2))) {
-            throw new UnusableCertificateException("it is not a certificate with one key, as Outrider writes it");
+            throw new UnusableCertificateException("the PEM bundle is damaged; expected"
+                            + " exactly one private key, and a valid node name in Outrider's comment");
         }
         NodeName node = new NodeName(comment.group(2));
         CertificateOrigin origin = comment.group(1).equals("ordered")

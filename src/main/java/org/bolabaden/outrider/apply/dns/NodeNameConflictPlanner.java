@@ -122,7 +122,8 @@ public final class NodeNameConflictPlanner {
         String address = record.address().getHostAddress();
         String name = record.mark().node().orElseThrow();
         String doubt = "the DNS record for " + address
-                + " is tagged with this node's name too, and will be removed unless another machine claims it";
+                + " is tagged with this node's name, but is not for its current address. Outrider will remove it,"
+                            + " unless another running machine with the same node name claims it";
         if (question.asked().filter(since -> !now.isBefore(since.plus(wait))).isPresent()) {
             return RecordSetPlan.changing(
                     record.key(),

@@ -117,7 +117,8 @@ public final class ZonePlanner {
                             + wish.address().getHostAddress()
                             + " that no node has marked as its own; set dns.adopt: true to let this node manage it");
         }
-        ZoneChange adoption = become(other, wish, Purpose.ADOPT, "the record has this node's address");
+        ZoneChange adoption = become(other, wish, Purpose.ADOPT, "dns.adopt is set,"
+                            + " and the record has this node's address");
         int excess = adoption.record().mark().leaving(true).text().length() - OwnerTag.LONGEST;
         return excess > 0 && !other.mark().note().isEmpty()
                 ? RecordSetPlan.settled(
@@ -218,7 +219,8 @@ public final class ZonePlanner {
             return RecordSetPlan.settled(
                     key,
                     Standing.WAITING,
-                    "all records of this name are being withdrawn, and node " + first.get() + " keeps the last one; "
+                    "this node waits to withdraw its record until node "
+                            + first.get() + " keeps its own, so that the name still resolves; "
                             + wish.reason());
         }
         ZoneRecord last = own.getFirst();
@@ -236,7 +238,7 @@ public final class ZonePlanner {
             return "it is the last proxied record";
         }
         return others.stream().anyMatch(record -> record.mark().node().isEmpty())
-                ? "it is the last record with a node's tag"
+                ? "it is the last record that Outrider manages for this name"
                 : "it is the last record";
     }
 

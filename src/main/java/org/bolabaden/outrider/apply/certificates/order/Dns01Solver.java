@@ -82,7 +82,7 @@ final class Dns01Solver implements ChallengeSolver {
     private OrderException unpublished(ZoneException why) {
         String remedy = why.isForeign()
                 ? "a wildcard certificate needs its zone at the DNS provider under 'dns:' in watcher.yaml;"
-                        + " move it there, or put a certificate into certificates.import_dir"
+                        + " host the zone at that provider, or put a certificate into certificates.import_dir"
                 : "check 'dns:' in watcher.yaml, and that its key or token may change TXT records of " + PREFIX
                         + "NAME";
         return OrderException.local(

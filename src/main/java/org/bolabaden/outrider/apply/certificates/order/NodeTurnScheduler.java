@@ -62,7 +62,7 @@ final class NodeTurnScheduler {
 
     /** Returns when this node may order a certificate whose renewal an operator has forced here. */
     EarliestOrderTime forcedTurn() {
-        return afterRivals(new EarliestOrderTime(now, "its renewal was asked for")
+        return afterRivals(new EarliestOrderTime(now, "an operator has forced its renewal")
                 .orLater(OrderRateLimits.earliest(names, own, input.heldFor(names), OrderRateLimits.Occasion.FORCED)));
     }
 

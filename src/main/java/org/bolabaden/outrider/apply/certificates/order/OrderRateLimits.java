@@ -84,7 +84,7 @@ final class OrderRateLimits {
                             set -> true,
                             PER_FLEET + beyond,
                             "the fleet",
-                            "'outrider certificates --renew NAME' requests one more")
+                            "'outrider certificates --renew NAME' requests a certificate despite this limit")
                     .ifPresent(limits::add);
         }
         return limits.stream().reduce(FREE, EarliestOrderTime::orLater);
@@ -115,7 +115,8 @@ final class OrderRateLimits {
         return history.lastIssued()
                 .map(last -> last.plus(TimeComparisons.least(
                         DAY, Duration.between(last, held.notAfter()).dividedBy(4))))
-                .map(at -> new EarliestOrderTime(at, "a certificate was issued less than a day ago"));
+                .map(at -> new EarliestOrderTime(at, "renewal is postponed,"
+                            + " because a certificate for these names was issued less than a day ago"));
     }
 
     /**

@@ -78,7 +78,7 @@ final class DnsWireFormat {
             at.get(label);
             name.append(name.isEmpty() ? "" : ".").append(new String(label, StandardCharsets.ISO_8859_1));
             if (name.length() > LONGEST_NAME) {
-                throw new IOException("a name in the answer is too long");
+                throw new IOException("the DNS response is malformed: a name in it is too long");
             }
         }
         return name.toString().toLowerCase(Locale.ROOT);

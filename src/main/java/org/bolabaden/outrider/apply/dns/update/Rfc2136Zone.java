@@ -152,7 +152,8 @@ final class Rfc2136Zone implements DnsZoneClient {
             return new ZoneRecord(address.getHostAddress(), key, address, (int) record.ttl(), false, mark);
         } catch (UnknownHostException odd) {
             throw new IOException(
-                    "an address in the answer has " + record.data().array().length + " bytes", odd);
+                    "the DNS response is malformed: an IP address has "
+                            + record.data().array().length + " bytes, expected 4 or 16", odd);
         }
     }
 
@@ -167,7 +168,8 @@ final class Rfc2136Zone implements DnsZoneClient {
         // this name must read the zone again.
         Sets before = read.remove(set.name());
         if (before == null) {
-            throw ZoneException.conflict("the zone was changed by this node itself, and is read again");
+            throw ZoneException.conflict("this node has just changed the name's records,"
+                            + " and must read the zone again before the next change");
         }
         List<WireRecord> demands = new ArrayList<>();
         demand(demands, set.name(), WireRecord.type(set.type()), before.of(set.type()));

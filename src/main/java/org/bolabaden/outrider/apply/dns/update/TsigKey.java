@@ -117,7 +117,7 @@ record TsigKey(String name, String algorithm, Bytes secret) {
     /** Verifies that the answer is signed with this key, and so comes from the server. */
     void verify(WireMessage.Answer answer, Bytes requestMac, long seconds) throws IOException {
         if (answer.tsig().size() != 1) {
-            throw new IOException("the answer is not signed");
+            throw new IOException("the DNS response is not signed with a TSIG key, so it is not trusted");
         }
         ByteBuffer data = ByteBuffer.wrap(answer.tsig().getFirst().data().array());
         String word = DnsWireFormat.name(data);
@@ -165,7 +165,7 @@ record TsigKey(String name, String algorithm, Bytes secret) {
             mac.init(new SecretKeySpec(secret.array(), java));
             return mac.doFinal(data);
         } catch (GeneralSecurityException impossible) {
-            throw new IOException("this machine has no " + algorithm, impossible);
+            throw new IOException("Outrider cannot sign with the TSIG algorithm " + algorithm, impossible);
         }
     }
 

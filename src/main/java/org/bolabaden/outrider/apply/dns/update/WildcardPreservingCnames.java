@@ -44,8 +44,9 @@ record WildcardPreservingCnames(DynamicUpdateClient zone) {
                                 mark(name, text)));
             } catch (IOException failed) {
                 throw new IOException(
-                        "the TXT record would hide " + name
-                                + " from the zone's wildcard, and a CNAME that prevents this cannot be added: "
+                        "the TXT record for DNS-01 would stop " + name
+                                + " from resolving through the zone's wildcard record."
+                            + " A temporary CNAME would prevent that, but it cannot be added: "
                                 + failed.getMessage(),
                         failed);
             }

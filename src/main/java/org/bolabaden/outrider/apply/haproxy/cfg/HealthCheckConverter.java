@@ -41,7 +41,7 @@ public record HealthCheckConverter(ConvertedHealthCheckBuilder draft) {
                         kind.equals("httpchk") ? Stream.empty() : httpSteps.stream(),
                         kind.equals("tcp-check") ? Stream.empty() : tcpSteps.stream())
                 .filter(line -> !section.isInherited(line))
-                .forEach(line -> draft.close(line + ", which belongs to another kind of check"));
+                .forEach(line -> draft.close(line + ", which does not apply to this backend's type of health check"));
     }
 
     private static List<Line> own(ProxySection section, Optional<Line> option, List<Line> steps) {

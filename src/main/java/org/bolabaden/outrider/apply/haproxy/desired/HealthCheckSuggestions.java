@@ -95,7 +95,8 @@ public final class HealthCheckSuggestions {
     /** Returns the setting that makes our check of the service ask the same as HAProxy's check. */
     public static String remedy(Service service, ServerState server) {
         if (!server.checkedWhereItServes()) {
-            return "\"check: {type: http, port: " + server.checkPort() + "}\", with the path of haproxy.cfg";
+            return "\"check: {type: http, port: " + server.checkPort() + "}\", with the URL path"
+                            + " that HAProxy's check requests";
         }
         return isRedis(service)
                 ? "\"primary: role\""

@@ -69,7 +69,7 @@ final class OldWorkerSessionCloser {
     /** Describes the number of sessions cut in old workers, for the log. */
     String words(int sessions) {
         return master.isEmpty()
-                ? "none in old workers, which cannot be reached without haproxy.master_socket"
+                ? "none closed in old workers, which cannot be reached without haproxy.master_socket"
                 : sessions + " in old workers";
     }
 

@@ -59,7 +59,8 @@ final class OldWorkerSessionLimits {
                     .toList();
             if (overdue.size() < all.size() && ++kept > MAX_WORKERS) {
                 cuts.add(new Cut(
-                        worker.getKey(), all, MAX_WORKERS + " more recent old workers also have open sessions"));
+                        worker.getKey(), all, MAX_WORKERS + " old workers at most"
+                            + " may keep sessions open, and the oldest are closed first"));
             } else if (!overdue.isEmpty()) {
                 cuts.add(new Cut(
                         worker.getKey(),

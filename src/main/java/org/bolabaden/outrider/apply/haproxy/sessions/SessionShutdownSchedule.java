@@ -225,7 +225,7 @@ final class SessionShutdownSchedule {
     private Episode episode(ServerRef server, long now) {
         SinglePrimaryBackends.@Nullable Pool pool = pools.pools().get(server.backend());
         if (pool == null) {
-            throw new IllegalStateException("not of an exclusive pool: " + server);
+            throw new IllegalStateException("the server is not in a single-primary backend: " + server);
         }
         return episodes.computeIfAbsent(server, ref -> new Episode(pool.service(), pool.endpoint(ref.server()), now));
     }

@@ -50,7 +50,7 @@ public final class PersistentConnection implements AutoCloseable {
         ByteBuffer out = StandardCharsets.US_ASCII.encode(line + "\n");
         channel.write(out);
         if (out.hasRemaining()) {
-            throw new IOException("HAProxy's runtime socket took only a part of a line");
+            throw new IOException("only part of a command could be written to HAProxy's runtime socket");
         }
     }
 

@@ -120,7 +120,9 @@ public record ServerState(
     public String whoSaidMaintenance() {
         return (adminBits & FORCED_MAINT) != 0
                 ? ""
-                : (adminBits & UNRESOLVED) != 0 ? ": its name does not resolve there" : ": it tracks another server";
+                : (adminBits & UNRESOLVED) != 0
+                        ? ": HAProxy cannot resolve its host name"
+                        : ": it tracks another server";
     }
 
     /** Returns true if the server is drained, directly or through a server that it tracks. */

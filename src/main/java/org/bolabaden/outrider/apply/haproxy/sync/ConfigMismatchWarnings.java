@@ -94,7 +94,7 @@ public final class ConfigMismatchWarnings {
                 service,
                 Condition.WELL,
                 listed.isFollowed()
-                        ? "HAProxy's backend " + backend + " depends on Outrider"
+                        ? "HAProxy's backend " + backend + " may misroute traffic if Outrider stops"
                         : service + " differs from HAProxy's backend " + backend,
                 "",
                 all.stream().limit(MAX_LINES).map(Difference::found).collect(Collectors.joining("\n"))
@@ -167,7 +167,7 @@ public final class ConfigMismatchWarnings {
                 () -> now.ref()
                         + " would keep the weight 0 if Outrider were killed, even as the last server. A spare needs "
                         + line(now, "check backup") + ".",
-                "Write 'backup' into haproxy.cfg in place of 'weight: 0' in services.yaml.");
+                "Add 'backup' to the server's line in haproxy.cfg, and remove its 'weight: 0' from services.yaml.");
     }
 
     private static String line(ServerState server, String options) {
@@ -207,7 +207,8 @@ public final class ConfigMismatchWarnings {
                         && now.weight() == now.initialWeight()
                         && (now.weight() != server.weight().value() || now.weight() == 0),
                 () -> now.ref() + " has the weight " + now.weight() + ", which Outrider does not change.",
-                "Look in haproxy.cfg for 'weight 0', or for a 'balance' with fixed weights.");
+                "To let Outrider set the weight, remove any 'weight 0' from the server's line in haproxy.cfg,"
+                            + " and use a dynamic 'balance' algorithm such as roundrobin.");
     }
 
     private Optional<Difference> weakCheck(Pool pool, ServerState now) {
@@ -241,7 +242,7 @@ public final class ConfigMismatchWarnings {
                 .map(twin -> new Difference(
                         twin + " leads to " + place(now) + " too, and Outrider's checks and drains do not apply to"
                                 + " that server.",
-                        "Add a service with the other backend's name to manage that backend too."));
+                        "To manage that server too, add a service named after its HAProxy backend to services.yaml."));
     }
 
     private static Optional<Difference> when(boolean differs, Supplier<String> found, String remedy) {

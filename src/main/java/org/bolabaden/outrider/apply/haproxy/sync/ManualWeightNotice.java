@@ -52,7 +52,7 @@ final class ManualWeightNotice {
     }
 
     private static String line(ServerState server) {
-        return server.ref() + " has the weight " + server.weight() + ", and " + server.initialWeight()
-                + " in the file.";
+        return server.ref() + " has the weight " + server.weight() + " at run time, but " + server.initialWeight()
+                + " in haproxy.cfg.";
     }
 }

@@ -107,7 +107,7 @@ class WholePoolWeightsTest {
         pool.apply(slow(37));
 
         assertThat(pool.weights()).isEqualTo("1 3 1");
-        assertThat(pool.notes()).contains("pool/two has the weight 3, and 1 in the file");
+        assertThat(pool.notes()).contains("pool/two has the weight 3 at run time, but 1 in haproxy.cfg");
     }
 
     @Test

@@ -73,7 +73,7 @@ final class AccountLogin {
         } catch (IOException unreadable) {
             throw OrderException.local(String.valueOf(unreadable.getMessage()), CHECK_EXTERNAL);
         } catch (IllegalArgumentException malformed) {
-            throw OrderException.local(file + " has no key in base64url", CHECK_EXTERNAL);
+            throw OrderException.local(file + " does not contain a base64url-encoded HMAC key", CHECK_EXTERNAL);
         }
     }
 }

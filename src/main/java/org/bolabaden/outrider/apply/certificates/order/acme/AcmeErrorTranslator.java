@@ -99,7 +99,7 @@ public final class AcmeErrorTranslator {
             case "rateLimited" -> "Outrider retries by itself when the CA's rate limit allows";
             case "connection" ->
                 "open port 80 on every node that the name resolves to, and take dead nodes" + " out of DNS";
-            case "dns" -> "check the name in public DNS";
+            case "dns" -> "the CA's DNS lookup failed; check the name's public records and name servers";
             case "unauthorized", "incorrectResponse" ->
                 "check that public DNS resolves the name only to this fleet's nodes";
             case "caa" -> "allow the CA in the domain's CAA record";

@@ -83,7 +83,9 @@ public record Http01SelfTestResult(String name, List<InetAddress> addresses, Lis
                 ? "if that address is one of your nodes, set allowACMEByPass: true at its Traefik's HTTP entry point;"
                         + " else correct the name in DNS"
                 : "point the name in DNS only at nodes that run Outrider with certificates.email";
-        return "this node's own test gets " + (first.status() == 200 ? "another page" : first.status()) + " from "
+        return "this node's own test request"
+                            + " for the HTTP-01 challenge gets "
+                + (first.status() == 200 ? "another page" : first.status()) + " from "
                 + where + (first.redirected() ? ", which redirects to HTTPS: " : ": ") + obstacle.orElse(remedy);
     }
 

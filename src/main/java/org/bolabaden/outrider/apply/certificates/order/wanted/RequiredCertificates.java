@@ -61,7 +61,7 @@ public final class RequiredCertificates {
         String name = set.names().getFirst();
         String why;
         if (!bare(name).contains(".")) {
-            why = "the name has no domain";
+            why = "the name is not fully qualified";
         } else if (name.contains("_")) {
             why = "no CA signs a name with an underscore";
         } else if (publicOnly && PRIVATE.matcher(name).matches()) {

@@ -99,7 +99,7 @@ class RequiredCertificatesTest {
                 """))
                 .containsExactly(
                         "*.example.net by nothing",
-                        "intranet: no certificate is requested, because the name has no domain: " + IMPORT,
+                        "intranet: no certificate is requested, because the name is not fully qualified: " + IMPORT,
                         "nas.lan: no certificate is requested, because Let's Encrypt signs no name under .lan: "
                                 + IMPORT);
     }
