@@ -40,7 +40,7 @@ final class PlaceholderCertificate {
             return PemFiles.block("CERTIFICATE", whole)
                     + PemFiles.block("PRIVATE KEY", keys.getPrivate().getEncoded());
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every Java has ECDSA with P-256", impossible);
+            throw new IllegalStateException("this Java runtime cannot sign with ECDSA P-256", impossible);
         }
     }
 

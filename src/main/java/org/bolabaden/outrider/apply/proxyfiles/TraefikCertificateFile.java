@@ -46,7 +46,8 @@ final class TraefikCertificateFile {
         // The findings are not passed on, since they could quote a key.
         if (!PrivateKeyFilePermissions.has(file, text)
                 && !DynamicConfigurationCheck.problemsOfOwn(file, text).isEmpty()) {
-            throw new IOException("Traefik would refuse the file");
+            throw new IOException("the new certificate file was not written, because Traefik would refuse it"
+                    + " (details are hidden, since they could contain a private key)");
         }
         StagingDirectory.makeBeside(file);
         readers.write(file, text);

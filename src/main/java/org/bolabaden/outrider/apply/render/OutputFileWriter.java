@@ -38,7 +38,8 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
         // The checks take a while, and an edit that an operator saved meanwhile must not be overwritten.
         if (!FileContent.areSame(FileContent.read(output), due.disk())) {
             throw new FileSystemException(
-                    output.toString(), null, "it was changed by another program while the new text was checked");
+                    output.toString(), null, "the file was changed by another program"
+                            + " while Outrider was validating its replacement");
         }
         RenderedFileState record = kept(due);
         RenderedFileState before = due.disk().map(record::seen).orElse(record);

@@ -70,9 +70,11 @@ record OutputResult(
     private static String remedy(ProxyKind proxy) {
         return switch (proxy) {
             case HAPROXY ->
-                "move that to a file of its own, which HAProxy reads by a second -f, or to a template of yours";
-            case TRAEFIK -> "move that to a file of its own in the provider's directory, or to a template of yours";
-            case OTHER -> "move that to a template of yours";
+                "move that configuration to a custom template, or to a separate file"
+                        + " that you pass to HAProxy with a second -f option";
+            case TRAEFIK -> "move that configuration to a custom template, or to a separate file"
+                    + " in the directory of Traefik's file provider";
+            case OTHER -> "move that configuration to a custom template";
         };
     }
 

@@ -187,7 +187,7 @@ record RenderedFileCommitter(
     private void reject(RenderedOutput rendered, List<String> problems, String attempt) {
         retries.failed(rendered.output(), attempt, clock.instant());
         String kept = store.reject(rendered)
-                .map(path -> "; the refused text is kept as " + path)
+                .map(path -> "; the rejected configuration is kept as " + path)
                 .orElse("");
         reports.finish(
                 OutputResult.rejected(

@@ -88,7 +88,8 @@ public final class LiveRouterPlanner implements LocalTraefikModel {
         this.events = events;
         this.keepsMemory = keepsMemory;
         this.disk = new MonitoredStateWriter(
-                events, "after a restart, the Traefik routers that protect a service would not be known");
+                events, "after a restart, Outrider would not remember"
+                        + " which of your Traefik routers restrict access to a service");
         this.memory = SavedTraefikState.read(settings.get().stateDir());
     }
 

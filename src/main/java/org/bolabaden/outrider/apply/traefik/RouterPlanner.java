@@ -245,8 +245,9 @@ final class RouterPlanner {
                     service.name().value(),
                     true,
                     "has paths that " + guarding.getFirst().shown()
-                            + " protects, so Outrider serves neither these paths nor the service's node-specific"
-                            + " host name, which would bypass that router; "
+                            + " protects. To keep clients from bypassing that router, Outrider does not serve"
+                                    + " these paths or the service's node-specific"
+                            + " host name; "
                             + remedy(guarding.getFirst())));
         }
         return rankedRouters(service, hosts, taking.keySet(), guarding, middlewares, guarding.isEmpty());
@@ -289,8 +290,9 @@ final class RouterPlanner {
     private OfService held(Service service, UserDefinedRouter guard, boolean byTls) {
         remember(guard);
         String why = byTls
-                ? "it has TLS options, which Traefik would drop if Outrider added a second router; remove that"
-                        + " router to have Outrider serve it"
+                ? "your router has TLS options, which Traefik would drop if Outrider added a second router"
+                        + " for the same host; remove your"
+                        + " router to have Outrider serve the site"
                 : remedy(guard);
         // If services.yaml guards some paths of the host, requests for them are refused, since the user's router lacks
         // that guard.
@@ -318,19 +320,22 @@ final class RouterPlanner {
         if (router.isGuessed()) {
             return "Outrider cannot read the file that defines the router, so it assumes that the router requires"
                     + " authentication; set traefik.api in"
-                    + " watcher.yaml, or give the service in services.yaml middlewares: [] if the site is public";
+                    + " watcher.yaml or, if the site is public,"
+                            + " set 'middlewares: []' for the service in services.yaml";
         }
         if (!router.unknownKeys().isEmpty()) {
-            return "Outrider does not know its key " + String.join(", ", router.unknownKeys())
-                    + ", which may restrict access; upgrade Outrider, or give the service in services.yaml middlewares: [] if the site is public";
+            return "Outrider does not know the router's setting " + String.join(", ", router.unknownKeys())
+                    + ", which may restrict access; upgrade Outrider or, if the site is public,"
+                            + " set 'middlewares: []' for the service in services.yaml";
         }
         if (router.tcpGuard().isPresent()) {
-            return "it has " + router.tcpGuard().get()
-                    + ", and Traefik would prefer Outrider's router to it; give the service in services.yaml its"
-                    + " own authentication, or middlewares: [] if the site is public";
+            return "that router has " + router.tcpGuard().get()
+                    + ", which clients could bypass because Traefik would match Outrider's router first;"
+                            + " in services.yaml, give the service its"
+                    + " own authentication, or set 'middlewares: []' if the site is public";
         }
         List<String> named = router.middlewares();
-        return "to have Outrider serve it too, give the service in services.yaml middlewares: "
+        return "to have Outrider serve the site too, edit the service in services.yaml and set middlewares: "
                 + (named.isEmpty() ? "[] if the site is public" : named + ", or [] if the site is public");
     }
 

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
         name = "render",
         description = {
             "Writes the proxies' files now, if they pass validation, and reloads the proxies.",
-            "The running sidecar knows which backends are up; without one, all count as healthy."
+            "If the sidecar is not running, all backends are rendered as healthy."
         })
 public final class RenderCommand extends JsonOutputBaseCommand {
     @Option(names = "--dry-run", description = "Print the files, and write nothing")
@@ -55,7 +55,7 @@ public final class RenderCommand extends JsonOutputBaseCommand {
                 + allowShrink;
         try {
             return printer.print(
-                    ProgressSpinner.during(terminal, "the sidecar renders and reloads", () -> sidecar.reload(path)),
+                    ProgressSpinner.during(terminal, "rendering and reloading the proxies", () -> sidecar.reload(path)),
                     sidecar);
         } catch (SidecarClient.NotRunningException notRunning) {
             return printer.print(ProgressSpinner.during(terminal, "rendering, checking and reloading", this::delivery));

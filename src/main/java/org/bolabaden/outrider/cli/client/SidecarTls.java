@@ -48,7 +48,7 @@ public final class SidecarTls implements X509TrustManager {
             context.init(shown(settings, tls), new TrustManager[] {trust}, null);
             return context.getSocketFactory();
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("no TLS on this machine", impossible);
+            throw new IllegalStateException("cannot set up TLS for the connection to the sidecar", impossible);
         }
     }
 

@@ -43,7 +43,7 @@ final class Tour {
                 + witness.node().name() + ".");
         out.print("Its metrics are at http://" + witness.node().api() + "/metrics");
         try {
-            step("Every node serves every name.", Optional.empty(), this::serveAllNames);
+            step("Every node serves every site.", Optional.empty(), this::serveAllNames);
             step("A backend slows down, and its weight falls.", programs.whyNoWeights(), this::slowBackendDown);
             step("A backend is killed, and its traffic fails over.", Optional.empty(), this::killBackend);
             step("The Redis primary is killed, and the writes follow.", programs.whyNoRedis(), this::killPrimary);

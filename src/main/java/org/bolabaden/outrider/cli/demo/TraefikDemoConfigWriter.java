@@ -19,7 +19,7 @@ final class TraefikDemoConfigWriter {
 
     static void writeRegistry(Path directory, List<DemoNode> nodes, Optional<DemoRedis> redis) throws IOException {
         String sites = """
-                # The sites come from the labels in node*/containers. Private names are meant to be served by all nodes here.
+                # The sites come from the labels in node*/containers. "*.local" lets all nodes serve .local sites.
                 discovery: {names: ["*", "*.local"]}
                 http:
                   %s: {%s}

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
         name = "drain",
         description = {
             "Stops new sessions to a node, a service or a backend, and lets open ones finish.",
-            "A site that is drained by its name shows a maintenance page.",
+            "If you drain a whole site, it shows a maintenance page.",
             "Exit code 1 if sessions are still open when --wait times out; the drain stays in force."
         })
 public final class DrainCommand extends JsonOutputBaseCommand {

@@ -45,7 +45,7 @@ public record ServiceImporter(String node, RunningTraefikConfig traefik) {
     /** Returns the comment that stands above the import of these files; empty if they need none. */
     public static String heading(List<SourceFile> sources) {
         return sources.stream().anyMatch(ImportSources::isHaproxy) ? """
-                # This file replaces haproxy.cfg, and omits what its comments list, such as backup servers.
+                # This file replaces haproxy.cfg. Comments below list what was not imported, such as backup servers.
                 # To keep your haproxy.cfg, import nothing. This command manages its backends and servers as they are:
                 #   outrider run --haproxy SOCKET
                 """ : "";

@@ -154,7 +154,7 @@ class OutputsFaultsTest {
         assertThat(template.output()).hasContent("old");
         assertThat(node.reason("output_rejected"))
                 .contains("validate (sh) ended with 4; " + template.output() + ":2: bad in " + template.output())
-                .contains("the refused text is kept as " + node.stateDir);
+                .contains("the rejected configuration is kept as " + node.stateDir);
         assertThat(node.told()).containsExactly("output_rejected");
         assertThat(node.checked)
                 .as("a user's own .cfg is judged by its command alone")

@@ -34,7 +34,8 @@ record StringSizeGuard(ValueResolver methods, RenderLimits limits, RenderLimitTr
         if ((call.getName().equals("concat") ? length + size : length * size) > limits.bytes()) {
             throw new RenderLimitException(
                     last.getOrigin(),
-                    call.getName() + " needs more memory than there is, expected a text of at most " + limits.size());
+                    call.getName() + " needs more memory than there is for a template;"
+                            + " expected it to return a string of at most " + limits.size());
         }
         CompletionStage<Object> result = methods.resolve(call);
         budget.make(

@@ -49,7 +49,8 @@ public final class RateLimitWarnings {
         }
         return costs.isEmpty() || service.routers().layers() != null
                 ? Stream.empty()
-                : Stream.of("needs a single router on older Traefik versions, with the side effect that "
+                : Stream.of("older Traefik versions apply a rate limit per router, so Outrider gives this service"
+                        + " a single router; as a result, "
                         + String.join(", and ", costs)
                         + "; expected Traefik 3.6.2 or later, detected through traefik.api or set as"
                         + " traefik.version in watcher.yaml");

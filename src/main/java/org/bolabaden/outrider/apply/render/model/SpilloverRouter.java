@@ -75,6 +75,6 @@ public record SpilloverRouter(int priority, String to, List<String> urls) {
     /** Describes the router without {@link #to}, which contains the secret key of the PROXY hop. */
     @Override
     public String toString() {
-        return "a busy copy's clients to " + urls;
+        return "spillover router that sends excess traffic to " + urls;
     }
 }

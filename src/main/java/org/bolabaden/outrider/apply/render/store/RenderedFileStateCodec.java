@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.json.JsonRecord;
 /** Writes and reads a {@link RenderedFileState} as JSON. */
 public final class RenderedFileStateCodec {
     private static final StateFile<Stored> FILE =
-            StateFile.of(Stored.class, "a record of an output").indented();
+            StateFile.of(Stored.class, "the saved state of a rendered file").indented();
 
     @RegisterForReflection
     private record Stored(

@@ -40,7 +40,7 @@ public final class ErrorText {
                 switch (fault) {
                     case NoSuchFileException missing ->
                         "make the directory " + output.toAbsolutePath().getParent();
-                    case AccessDeniedException denied -> "let this user write the file and its directory";
+                    case AccessDeniedException denied -> "let Outrider's user write the file and its directory";
                     default -> remedy(reason);
                 };
         return output + NOT_WRITTEN + reason + (remedy.isEmpty() ? "" : "; " + remedy);

@@ -134,7 +134,7 @@ record ValueTypeCheck(TraefikVersion version, FileFindings findings) {
             when shape == ConfigValueType.Plain.TEXTS ->
                 items.values().forEach(item -> {
                     if (!(item instanceof Scalar)) {
-                        misfit(item.line(), path, item, "a string in its list");
+                        misfit(item.line(), path, item, "each list item to be a string");
                     }
                 });
             case Scalar scalar -> misfit(line, path, scalar, shape.noun());

@@ -43,7 +43,8 @@ public record RuleHostsAndPaths(List<String> hosts, List<String> paths) {
                         .reduce(RuleHostsAndPaths::both)
                         .orElseThrow();
             case Rule.Not not ->
-                throw new IllegalArgumentException("it excludes some requests; write a separate service for those");
+                throw new IllegalArgumentException("it excludes some requests with '!', which services.yaml"
+                        + " cannot express; write a separate service for the excluded hosts or paths");
 
             case Rule.Matcher one ->
                 one.arguments().stream()
