@@ -7,7 +7,7 @@
 #
 #   --dry-run                       validate, and only show the differences; secrets are hidden
 #   --overwrite FILE                discard the other nodes' edits of this file, such as traefik/traefik.yml; may be repeated
-#   --public-address NODE=ADDRESS   the address for that node's first DNS record; may be repeated
+#   --public-address NODE=ADDRESS   the public IP to publish in DNS for NODE, if it has none yet; may be repeated
 #   --anyway                        accept unknown keys in Traefik's dynamic files, and new problems on a node
 #
 # Exit codes: 0 all nodes have the edits, 1 an error, a conflict, or a node that is left out or put back, 2 bad usage.

@@ -118,14 +118,14 @@ public final class DiscoveredCommand extends JsonOutputBaseCommand {
         }
         unserved.forEach(route -> {
             String name = terminal.strong("%-36s".formatted(route.scheme() + "://" + route.host()));
-            terminal.out().printf("%s  on %s by %s%n", name, route.node(), route.rule());
+            terminal.out().printf("%s  on %s, with the rule %s%n", name, route.node(), route.rule());
             terminal.say("  " + route.reason());
         });
     }
 
     private static void printHops(Terminal terminal, List<DiscoveredJson.Hop> hops) {
         if (!hops.isEmpty()) {
-            terminal.out().printf("%nHops to the other nodes:%n");
+            terminal.out().printf("%nHow this node forwards requests to the other nodes:%n");
         }
         hops.forEach(hop -> {
             String name = terminal.strong("%-36s".formatted(hop.node() + ", " + hop.scheme()));

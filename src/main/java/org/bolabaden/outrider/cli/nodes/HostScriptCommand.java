@@ -98,7 +98,7 @@ public abstract class HostScriptCommand extends BaseCommand {
         @Option(
                 names = "--public-address",
                 paramLabel = "NODE=ADDRESS",
-                description = "The address for that node's first DNS record")
+                description = "The public IP to publish in DNS for NODE, if it has none yet")
         List<String> publicAddresses = new ArrayList<>();
 
         @Option(

@@ -97,7 +97,7 @@ record NodeSettingsSnapshot(SortedMap<String, String> texts) {
         } else if (isValidYaml(file) && before.isValidYaml(file)) {
             lines = SettingsDiff.ofYaml(before.text(file), text(file));
         } else {
-            return List.of("(the content is not shown)");
+            return List.of("(the diff is hidden on purpose, because this file may contain secrets)");
         }
         return lines.isEmpty() ? List.of("(only comments or layout differ)") : lines;
     }

@@ -39,7 +39,7 @@ abstract class SettingsFilesCommand extends BaseCommand {
                 rewrite(directory.resolve("next"), translation);
             } catch (YamlEngineException unreadable) {
                 // The parser's message quotes the file, which may hold a secret.
-                throw new IOException("a file has a syntax error: run 'outrider lint' on "
+                throw new IOException("a settings file is not valid YAML: run 'outrider lint' on "
                         + translation.to().name() + ", and check this node's lines that are marked '# this node only'");
             }
             return FINE;

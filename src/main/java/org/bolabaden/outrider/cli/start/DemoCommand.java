@@ -14,7 +14,8 @@ import picocli.CommandLine.Option;
         description =
                 "Runs three nodes on this machine, shows their failovers in a tour, and keeps them up until Ctrl-C.")
 public final class DemoCommand extends BaseCommand {
-    @Option(names = "--directory", paramLabel = "DIR", description = "Where its files go (default: a temporary one)")
+    @Option(names = "--directory", paramLabel = "DIR", description = "Directory for the demo's files"
+            + " (default: a temporary one)")
     private @Nullable Path directory;
 
     @Option(names = "--seconds", paramLabel = "N", description = "Stop after N seconds (default: never)")
@@ -23,7 +24,7 @@ public final class DemoCommand extends BaseCommand {
     @Option(
             names = "--proxy",
             paramLabel = "PROXY",
-            description = "${COMPLETION-CANDIDATES} (default: traefik if it is on the PATH)")
+            description = "The HTTP proxy: ${COMPLETION-CANDIDATES} (default: traefik if it is on the PATH)")
     private @Nullable DemoProxyKind proxy;
 
     @Option(names = "--once", description = "Stop after the tour, with exit code 1 if a step failed")

@@ -8,7 +8,7 @@ public final class ContainerConnectionHint {
     private ContainerConnectionHint() {}
 
     public static void print(Terminal terminal, ContainerAccess access) {
-        terminal.out().println("  connect to " + access.address() + ", with this line in its Compose file:");
+        terminal.out().println("  connect to " + access.address() + ", with this in the client's Compose file:");
         terminal.out().println("    " + access.compose());
         for (ContainerAccess.Fault fault : access.faults()) {
             terminal.say(terminal.bad("  ✕ " + fault.why()));

@@ -22,7 +22,8 @@ public final class DiscoveredRouteText {
                 + (route.apart().isEmpty()
                         ? ""
                         : "; " + String.join(", ", route.apart())
-                                + " has another application under the same host name");
+                                + " has another application under the same host name,"
+                                        + " so it gets none of this route's requests");
     }
 
     private static String guard(DiscoveredJson.Route route) {

@@ -45,7 +45,7 @@ public final class DrainText {
             return "still gets new sessions on " + busy;
         }
         if (!unclosed(drain).isEmpty()) {
-            return "the site may still be open on " + unclosed(drain) + ", whose Outrider does not answer";
+            return "the site may still serve visitors on " + unclosed(drain) + ", whose Outrider does not answer";
         }
         long sessions = sessions(drain);
         String silent = nodes(drain, peer -> !peer.up());

@@ -119,7 +119,8 @@ public final class StatusTable {
                 .ifPresentOrElse(
                         overview -> OverallStatusText.printCauses(terminal, overview, causes),
                         () -> terminal.remark(
-                                "an earlier release of Outrider runs, which does not report causes: restart it, or"
+                                "the running sidecar is older than this command and cannot list problems;"
+                                        + " restart it with the new release, or"
                                         + " see 'outrider status --json'"));
     }
 

@@ -76,7 +76,8 @@ final class BareGitClone {
         String output = runOnClone("git rev-parse", call, "rev-parse --verify", HEAD + "^{commit}");
         Matcher commit = COMMIT.matcher(output);
         if (!commit.find()) {
-            throw FetchException.failed("git rev-parse: no commit in its answer");
+            throw FetchException.failed("git rev-parse printed no commit ID for the fetched branch;"
+                    + " check 'branch' in distribution.yaml");
         }
         return commit.group();
     }

@@ -18,7 +18,8 @@ public final class DistributionMetrics {
             RegistryReloadStage registry, GitPollingStage distribution, DynamicSeriesMeters meters) {
         meters.gauges(
                 "outrider.registry.info",
-                "1; the version of the running services.yaml is in the label, equal on nodes with equal files.",
+                "Always 1. The version label is a hash of the running services.yaml,"
+                        + " equal on nodes with equal files.",
                 () -> Map.of(Tags.of("version", registry.running().registry().version()), 1));
         meters.counters(
                 "outrider.distribution.fetches",

@@ -52,7 +52,7 @@ final class GitErrors {
     static String line(String what, Result result) {
         return switch (result) {
             case Result.NotStarted not ->
-                "git cannot be started (" + not.reason() + "); install git, or set method: none";
+                "git cannot be started (" + not.reason() + "); install git, or set method: none in distribution.yaml";
             case Result.TimedOut late ->
                 what + " did not end within " + late.limit().toSeconds() + " s; is the repository reachable?";
             case Result.Stopped stopped -> what + " was stopped";

@@ -47,7 +47,7 @@ class CommonHabitsTest {
     @Test
     void aMiddlewareThatSetsConnectionIsNamed() throws Exception {
         assertThat(imported(router("middlewares: [upgrade]")))
-                .contains(SERVED, "left out: the header Connection of upgrade");
+                .contains(SERVED, "left out: the 'Connection' header set by the middleware upgrade");
     }
 
     @Test

@@ -176,7 +176,7 @@ class LongProcedures {
                 alder.outrider().run("drain", "blog.example.org", "--force", "--wait", "--timeout=10s");
         assertThat(ask(birch, Sites.url("blog")).status()).isEqualTo(200);
         birch.outrider().start();
-        assertThat(waited.text()).contains("may still be open on birch");
+        assertThat(waited.text()).contains("may still serve visitors on birch");
         assertThat(waited.exit()).isOne();
         on(alder).followsStatus("undrain blog");
         awaitCopies("blog", alder, birch);

@@ -53,7 +53,7 @@ record RequestSimulationResult(Optional<Line> line, String backend, boolean toHt
                             case USE_BACKEND ->
                                 " leads to " + rule.line().word(1) + ", which has no server that can be imported";
                             case REFUSE, LOGIN -> " refuses these requests";
-                            default -> " has HAProxy answer these requests itself";
+                            default -> " tells HAProxy to answer these requests itself";
                         })
                 .ifPresent(draft.notes::add);
         // Also name the earlier haproxy.cfg rules in the imported service's comments, since those rules may have sent

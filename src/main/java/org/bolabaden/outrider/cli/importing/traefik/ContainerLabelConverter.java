@@ -71,7 +71,8 @@ final class ContainerLabelConverter {
                         "services.yaml has no equivalent, so keep the container's Traefik labels for " + section)));
         List<String> closedBy = new ArrayList<>();
         TraefikSource.unknownKeys(keys, config)
-                .forEach(key -> closedBy.add("the unknown label " + key + " of " + container.name()));
+                .forEach(key -> closedBy.add(
+                        "the unknown Traefik label '" + key + "' on the container " + container.name()));
         boolean routers =
                 !config.http().routers().isEmpty() || !config.tcp().routers().isEmpty();
         if (container.unclear().isEmpty()) {

@@ -76,7 +76,7 @@ record HeadersConverter(String name, UnconvertedKeyTracker keys, ServiceDraft dr
     /** Returns false for the header Connection, which recipes for WebSockets set and services.yaml refuses. */
     private boolean isSettable(String header) {
         if (header.equalsIgnoreCase("Connection")) {
-            draft.lacks("the header Connection of " + name);
+            draft.lacks("the 'Connection' header set by the middleware " + name);
             return false;
         }
         return true;

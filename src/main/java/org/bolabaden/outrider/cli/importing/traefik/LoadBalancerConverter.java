@@ -79,7 +79,8 @@ final class LoadBalancerConverter {
             keys.harmless("middlewares");
             balancer(service, keys);
             parts(service, keys);
-            keys.rest().forEach(key -> draft.close("the key " + key + " of the service " + name));
+            keys.rest().forEach(key -> draft.close(
+                    "the setting '" + key + "' of the Traefik service " + name));
         }
     }
 
@@ -104,7 +105,8 @@ final class LoadBalancerConverter {
                     .filter(TraefikConfigTree::exists)
                     .forEach(part -> service(service.protocol(), service.qualify(part.text())));
         }
-        service.unknownKeys().forEach(key -> draft.close("the key " + key + " of the service " + service.name()));
+        service.unknownKeys().forEach(key -> draft.close(
+                "the setting '" + key + "' of the Traefik service " + service.name()));
     }
 
     private void balancer(TraefikService service, UnconvertedKeyTracker keys) {
@@ -117,7 +119,7 @@ final class LoadBalancerConverter {
             // With preservePath, the URL's path keeps visitors from the server's other paths. services.yaml cannot
             // express that, so the imported service refuses all clients.
             own.dropped("preservePath tls").forEach(key -> draft.close(key + " of a server"));
-            own.rest().forEach(key -> draft.close("the key " + key + " of a server"));
+            own.rest().forEach(key -> draft.close("the setting '" + key + "' in loadBalancer.servers"));
             boolean reached = setUp.reaches(service, url);
             if (reached && !url.isEmpty()) {
                 servers.add(new Server(
@@ -163,7 +165,8 @@ final class LoadBalancerConverter {
         String authority = server.url.replaceFirst("^\\w+://([^/]*@)?([^/]*).*", "$2");
         if (mixed && !server.ownHost && !scheme.equals("http")) {
             draft.notes.add(authority
-                    + " gets its own name as the Host header, because the service's servers use different URL schemes");
+                    + " now receives its own address as the Host header instead of the host that the client requested,"
+                            + " because the service's servers use different URL schemes");
         }
         if (server.ownHost || (mixed && !scheme.equals("http"))) {
             return scheme + "://" + authority;

@@ -39,7 +39,7 @@ final class LostEntryPointSettings {
             draft.close("http.encodedCharacters" + of);
         }
         if (RouterEntryPoint.hasRedirectPriority(entryPoint)) {
-            draft.close("the priority of the redirection" + of);
+            draft.close("the 'priority' in http.redirections" + of);
         }
         keys.rest().forEach(key -> draft.close(key + of));
         entryPoint.unknownKeys().forEach(key -> draft.close(key + of));

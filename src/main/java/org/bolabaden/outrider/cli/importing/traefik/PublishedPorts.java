@@ -96,7 +96,8 @@ record PublishedPorts(Container container, String node) {
         }
         if (!port.address().isEmpty()) {
             closedBy.add(
-                    which + " is published only on " + port.address() + ", a restriction that the service would lose");
+                    which + " is published only on " + port.address() + ", but the imported service would not be"
+                            + " restricted to that address");
         }
         long others = container.ports().stream()
                 .filter(other -> other.published() > 0 && !other.udp())

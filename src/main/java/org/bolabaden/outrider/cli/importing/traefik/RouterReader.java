@@ -90,7 +90,7 @@ final class RouterReader {
         List<Middleware> middlewares = passages.getFirst().middlewares();
         new MiddlewareConverter(setUp, draft).say(middlewares);
         if (passages.stream().anyMatch(passage -> !passage.middlewares().equals(middlewares))) {
-            draft.close("the middlewares that only some of its services have");
+            draft.close("middlewares that apply to only some of the router's Traefik services");
         }
         Stream.<ConfigElement>concat(Stream.of(router), passages.stream().flatMap(RouterReader::elements))
                 .distinct()
@@ -101,7 +101,7 @@ final class RouterReader {
         entryPoint.ifPresent(known -> LostEntryPointSettings.say(known, draft));
         entrances.stream().findFirst().ifPresent(this::entrance);
         tls(!tcp && router.tlsOptions().isEmpty() ? entryPoint : Optional.empty());
-        keys.rest().forEach(key -> draft.close("the key " + key + " of its router"));
+        keys.rest().forEach(key -> draft.close("the setting '" + key + "' of its Traefik router"));
         Optional<String> leftOut = new LoadBalancerConverter(setUp, draft).say(router);
         if (leftOut.isPresent() && draft.backends.isEmpty() && !LoadBalancerConverter.hasServers(passages)) {
             draft.close("the middleware or internal service that responds instead of a backend server");
@@ -187,7 +187,8 @@ final class RouterReader {
         } else {
             draft.mapping("https").put("options", router.qualify(options));
             draft.notes.add("keep the TLS options " + options
-                    + " in Traefik's file provider; HAProxy cannot apply them, and answers 503 for this service");
+                    + " in Traefik's file provider; only Traefik can apply them,"
+                            + " so if HAProxy is your HTTP proxy, it answers 503 for this service");
         }
     }
 }

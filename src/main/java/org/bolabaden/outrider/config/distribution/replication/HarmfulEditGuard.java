@@ -67,7 +67,7 @@ public record HarmfulEditGuard(
                 .filter(command -> command.replaces(old))
                 .isPresent();
         if (beforeCommand && !nodes.before().nodes().equals(nodes.after().nodes())) {
-            return Optional.of("would undo what an 'outrider node' command has changed since");
+            return Optional.of("would undo what an 'outrider node' command has changed since that version");
         }
         return fresh && isParent(old, nodes.before()) ? Optional.empty() : lacking(nodes.before(), nodes.after());
     }

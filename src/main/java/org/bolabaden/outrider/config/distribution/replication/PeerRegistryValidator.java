@@ -44,8 +44,8 @@ record PeerRegistryValidator(ConfigurationDirectory files, NodeSettings settings
 
     private Optional<String> filesFault(RegistryVersionBundle offered, RegistryVersionBundle held) throws IOException {
         if (!offered.source().equals(held.source()) || !offered.contents().containsKey(offered.source())) {
-            return Optional.of("its main file is not called " + held.source()
-                    + "; set 'source' to the same file name on" + " all nodes");
+            return Optional.of("the peer's services file is not called " + held.source()
+                    + "; set 'source' in watcher.yaml to the same file name on" + " all nodes");
         }
         if (offered.contents().size() > MAX_FILES) {
             return Optional.of("it has more than " + MAX_FILES + " files, expected fewer");
@@ -130,7 +130,8 @@ record PeerRegistryValidator(ConfigurationDirectory files, NodeSettings settings
                             offered.contents().keySet(),
                             offered.edition().version())
                     .orElseThrow(() -> new IOException(
-                            "it has files that its main file does not include; edit services.yaml on any node"
+                            "the peer sent files that its services.yaml does not include;"
+                                    + " edit services.yaml on any node"
                                     + " to publish a new version"));
         } catch (ConfigurationException mistakes) {
             throw new IOException(

@@ -177,8 +177,8 @@ public final class RegistryReplicationStage implements Stage {
     private static Event reverted(RegistryVersion from, RegistryVersion to) {
         return Event.warn("registry_reverted")
                 .change(from.version(), to.version())
-                .reason("the files are again as they were in version " + to.version()
-                        + ", and the edits since are undone on all nodes;"
+                .reason("services.yaml and its included files were reverted to version " + to.version()
+                        + ", so all later edits are undone on all nodes;"
                         + " 'outrider rollback --list' shows what ran before");
     }
 

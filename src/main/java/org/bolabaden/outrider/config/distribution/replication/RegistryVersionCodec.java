@@ -24,7 +24,7 @@ final class RegistryVersionCodec {
     private static final int LARGEST_UNPACKED = 16 * 1024 * 1024;
     private static final String TOO_LARGE =
             "services.yaml is too large to share between peers, expected at most 12 MB, and 2 MB after gzip;"
-                    + " use method: git";
+                    + " use method: git in distribution.yaml";
 
     private RegistryVersionCodec() {}
 
@@ -70,7 +70,8 @@ final class RegistryVersionCodec {
                 return files(JsonTrees.parse(json));
             }
         } catch (IOException | IllegalArgumentException foreign) {
-            throw new IOException("it is not a version of services.yaml", foreign);
+            throw new IOException("the data cannot be decoded: it is corrupt,"
+                    + " or not a version of services.yaml", foreign);
         }
         throw new IOException(TOO_LARGE);
     }

@@ -270,7 +270,8 @@ public sealed interface Check {
 
         public Several {
             if (parts.isEmpty() || parts.size() > MAX || parts.stream().anyMatch(Several.class::isInstance)) {
-                throw new IllegalArgumentException("not 1 to " + MAX + " checks of other kinds");
+                throw new IllegalArgumentException(
+                        "'all' and 'any' take 1 to " + MAX + " checks, and cannot be nested");
             }
             parts = List.copyOf(parts);
         }

@@ -43,7 +43,8 @@ record RegistryFileLocator(Path directory, NodeSettings settings, RegistryDistri
             mistakes.add(
                     SourcePosition.startOf(directory.resolve("watcher.yaml")),
                     "source: is outside of the configuration directory, but distribution.yaml has method: git; expected a"
-                            + " file's name relative to 'path' of the repository, or method: none");
+                            + " file name relative to the repository directory ('path' in distribution.yaml),"
+                                    + " or method: none in distribution.yaml");
             return Optional.empty();
         }
         try {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** Requests that HAProxy refused or answered itself reach no server after the import, and a comment says why. */
 class HaproxyUnservedRequestsTest {
-    private static final String ANSWERS = " has HAProxy answer these requests itself";
+    private static final String ANSWERS = " tells HAProxy to answer these requests itself";
 
     @Test
     void theMonitorPageIsOnePath() throws Exception {

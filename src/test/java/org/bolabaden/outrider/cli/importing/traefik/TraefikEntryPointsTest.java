@@ -58,7 +58,7 @@ class TraefikEntryPointsTest {
         String web = "web: {address: ':80', http: {redirections: {entryPoint: {to: ':443', priority: 1}}}}";
 
         assertThat(traefik(web, dynamic(SHOP.formatted("entryPoints: [web]"), "")))
-                .contains("the priority of the redirection of the entry point web", CLOSED);
+                .contains("the 'priority' in http.redirections of the entry point web", CLOSED);
     }
 
     @Test

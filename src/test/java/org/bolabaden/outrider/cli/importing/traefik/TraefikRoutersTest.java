@@ -61,7 +61,7 @@ class TraefikRoutersTest {
                 """;
 
         assertThat(traefik(HTTPS, dynamic("shop: {rule: 'Host(`a.org`)', service: both}", LOGIN), services))
-                .contains("the middlewares that only some of its services have", CLOSED);
+                .contains("middlewares that apply to only some of the router's Traefik services", CLOSED);
     }
 
     @Test

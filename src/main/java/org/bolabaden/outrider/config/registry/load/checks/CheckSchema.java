@@ -48,8 +48,8 @@ public final class CheckSchema {
                             fields -> one(fields, Optional.empty()))
                     .refusing(Map.of(
                             "interval", "belongs to the whole check; move it up, next to 'all' or 'any'",
-                            "all", "cannot be inside all or any",
-                            "any", "cannot be inside all or any")),
+                            "all", "cannot be nested inside another 'all' or 'any'",
+                            "any", "cannot be nested inside another 'all' or 'any'")),
             1,
             "a list of checks such as [{path: /_healthz}, {type: tcp, port: 9000}]");
     private static final Key<List<RawCheck>> ALL = Key.optional(

@@ -71,7 +71,7 @@ final class DnsCheckSchema implements CheckKind {
         return switch (record) {
             case A -> "an IPv4 address";
             case AAAA -> "an IPv6 address";
-            default -> "no 'answer' key for this type";
+            default -> "no 'answer' key; remove it, since this type's values cannot be compared";
         };
     }
 

@@ -34,7 +34,8 @@ final class ExpectedResponseSchema {
             "status",
             CODES,
             HttpStatusRanges.DEFAULT,
-            "The status codes that pass. Default for a check that sets only timings: 200-499.");
+            "The status codes that pass. If the check sets no request option (such as path) and no expect,"
+                    + " the default is 200-499.");
     private static final Key<String> BODY = Key.optional(
             "body",
             ScalarSchemas.text("an expected body", "text of 1 to 1024 characters", 1024),

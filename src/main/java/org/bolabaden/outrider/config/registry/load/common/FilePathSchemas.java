@@ -26,7 +26,7 @@ public final class FilePathSchemas {
 
     /** Accepts only a path that can be written without quotes into a proxy's configuration. */
     public static final Schema<Path> PLAIN_FORM = resolved(ScalarSchemas.matching(
-                    "a path that a proxy's configuration can hold",
+                    "a path that is safe to write into a proxy's configuration",
                     "letters, digits and any of / . _ - + @ : , =",
                     "[A-Za-z0-9/._+@:,=-]{1,1024}")
             .onlyIf(text -> !ErrorHints.isForeignPath(text))

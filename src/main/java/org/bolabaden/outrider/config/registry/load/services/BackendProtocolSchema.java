@@ -61,7 +61,7 @@ final class BackendProtocolSchema {
             "tls",
             FixedKeyMappingSchema.of("a mapping with ca or server_name", List.of(CA, SERVER_NAME, VERIFY), fields -> {
                 if (!fields.value(VERIFY)) {
-                    fields.error(CA, "is ignored with 'verify: false', expected one of the two");
+                    fields.error(CA, "is ignored with 'verify: false', expected either 'ca' or 'verify: false'");
                 }
                 return fields;
             }),
