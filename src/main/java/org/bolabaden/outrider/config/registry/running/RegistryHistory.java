@@ -193,7 +193,8 @@ public final class RegistryHistory {
             warn(
                     NOT_WRITTEN,
                     refused,
-                    "delete pinned.json, or the ended rollback applies again if services.yaml is changed back");
+                    "the rollback has ended, but pinned.json remains in this directory; delete it,"
+                            + " or reverting services.yaml would reactivate the rollback");
         }
     }
 

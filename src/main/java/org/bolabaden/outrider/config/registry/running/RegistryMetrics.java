@@ -14,7 +14,7 @@ public final class RegistryMetrics {
 
     public static void register(RegistryReloadStage registry, MeterRegistry meters) {
         Gauge.builder("outrider.build.info", () -> 1)
-                .description("1; the version is in the label.")
+                .description("Always 1; Outrider's version is in the label.")
                 .tag("version", Version.number())
                 .register(meters);
         loads(meters, registry, "success", RegistryReloadStage::loads);

@@ -132,7 +132,7 @@ public final class RegistryReloadStage implements WriteRetryable {
             running = now;
             return Optional.of(now);
         } catch (ConfigurationException nothingRuns) {
-            throw new IllegalStateException("what runs can always stay", nothingRuns);
+            throw new IllegalStateException("bug: a reload could not keep the running configuration", nothingRuns);
         }
     }
 

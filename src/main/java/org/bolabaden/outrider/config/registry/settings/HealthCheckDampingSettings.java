@@ -37,7 +37,8 @@ public record HealthCheckDampingSettings(
 
         public SlowPace {
             if (interval.isNegative() || interval.isZero() || after.isNegative()) {
-                throw new IllegalArgumentException("not a slow pace: " + interval + " after " + after);
+                throw new IllegalArgumentException(
+                        "invalid slow_interval or slow_after: " + interval + " after " + after);
             }
         }
     }

@@ -32,7 +32,7 @@ class SiteMistakesTest {
             http: {'*.a.org': {https: {options: o}, B}}                             | expected full host names
             http: {a.org: {https: {options: o}, B}, b: {hosts: [a.org], paths: [/x], B}} | expected the same https.options
             http: {a.org: {tls: {verify: false, ca: ca.pem}, B}}                    | expected either
-            tcp: {a: {port: 1, sni: [a.org], B}, b: {port: 1, sni: [A.org], B}}     | duplicate name at this port
+            tcp: {a: {port: 1, sni: [a.org], B}, b: {port: 1, sni: [A.org], B}}     | duplicate SNI name at this port
             tcp: {a: {port: 1, sni: [a.org], B}, b: {port: 1, accept_proxy: ['::1'], B}} | expected the same accept_proxy
             tcp: {a: {port: 1, sni: [a.org], B}, b: {port: 1, public: true, B}} | expected the same value of public
             http: {a.org: {planted: staff, B}}                                      | 'planted'

@@ -185,7 +185,7 @@ class ServicesYamlPermissionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"something, one of nothing", "{read_files_in: no}, write a directory", "{run: no}, run_commands"})
+    @CsvSource({"something, one of nothing", "{read_files_in: no}, name a directory", "{run: no}, run_commands"})
     void aMistakeInItIsToldAsAnyOther(String may, String expected) {
         assertThat(lint(may))
                 .singleElement()

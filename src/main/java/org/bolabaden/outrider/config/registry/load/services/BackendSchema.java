@@ -28,7 +28,8 @@ public final class BackendSchema {
     /** A URL that is nothing but scheme, host and port; the host may have underscores, as Docker's names do. */
     public static final ScalarSchema<URI> URL_FORM = urlOf("a backend");
 
-    private static final Key<String> HOST = Key.optional("host", ScalarSchemas.HOST, "The node, or any other host.");
+    private static final Key<String> HOST =
+            Key.optional("host", ScalarSchemas.HOST, "The backend's host: a node's name, or any other host.");
     private static final Key<Integer> PORT = Key.optional("port", ScalarSchemas.PORT, "The port on that host.");
     private static final Key<URI> URL = Key.optional(
             "url",

@@ -19,7 +19,8 @@ public final class DiscoverySchema {
     private static final Key<URI> TRAEFIK = Key.optional(
             "traefik",
             BackendSchema.urlOf("Traefik's API"),
-            "This node's Traefik API. Default: `traefik.api`, else http://127.0.0.1:8080, else through the entry point for clients.");
+            "This node's Traefik API. Default: `traefik.api`, else http://127.0.0.1:8080,"
+                    + " else a router that Outrider adds to Traefik's public entry point.");
     private static final Key<URI> EDGE = Key.optional(
             "edge",
             BackendSchema.urlOf("this node's Traefik"),
@@ -41,7 +42,8 @@ public final class DiscoverySchema {
     private static final Key<Endpoint> HOP_BIND = Key.optional(
             "hop_bind",
             ScalarSchemas.ENDPOINT,
-            "Where HAProxy listens for this node's Traefik, to pass requests on with the client's address."
+            "Where HAProxy accepts requests from this node's Traefik, to forward them to other nodes"
+                    + " with the client's IP."
                     + " A Traefik in a bridge network needs an address of the host here. Default: 127.0.0.1:9444.");
 
     /** The schema of {@code discovery:} in watcher.yaml. */

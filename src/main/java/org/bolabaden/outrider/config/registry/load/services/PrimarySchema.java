@@ -33,11 +33,12 @@ final class PrimarySchema {
                             "pattern", "^(\\[[0-9A-Fa-f:.]+\\]|[A-Za-z0-9_.-]+)(:[0-9]{1,5})?$|^[0-9A-Fa-f:.]+$")),
             "Without Sentinel: the primary's host, or `role` to use the backend whose ROLE is master.");
     static final Key<Integer> PORT =
-            Key.required("port", ScalarSchemas.PORT, "The port that HAProxy binds for it on every node.");
+            Key.required("port", ScalarSchemas.PORT, "The port that HAProxy binds for the replicas on every node.");
     static final Key<Duration> MAX_LAG = Key.optional(
             "max_lag",
             RedisCheckSchema.LAG,
-            "The maximum time since a replica last heard from its primary. Default: no limit while its link is up."
+            "Take a replica out if it has not heard from its primary for longer than this."
+                    + " Default: no limit while its link is up."
                     + " Less than 10 s needs a shorter repl-ping-replica-period.");
     static final Key<DecodedValues> READ_POOL = Key.optional(
             "read_pool",

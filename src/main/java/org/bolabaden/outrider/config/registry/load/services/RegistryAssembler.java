@@ -99,8 +99,8 @@ public final class RegistryAssembler {
                 mistakes.add(
                         service.name(),
                         "services.yaml is too large once this service is added, expected at most " + LARGEST
-                                + " backends in all its files, where each service counts as " + SERVICE_SIZE
-                                + " more; divide the services among several groups of nodes");
+                                + " backends in all its files, counting an overhead of " + SERVICE_SIZE
+                                + " backends per service; divide the services among several groups of nodes");
                 services.clear();
                 return;
             }

@@ -53,7 +53,8 @@ final class SentinelSchema {
     private static final Key<String> SENTINEL_USER = Key.optional(
             "sentinel-user",
             RedisCheckSchema.USER_NAME,
-            "The ACL user for the sentinels. Default: user, or with sentinel-password-file the default user.");
+            "The ACL user for the sentinels. Default: the value of `user`;"
+                    + " if sentinel-password-file is set, Redis's default user.");
     private static final Key<Path> SENTINEL_PASSWORD_FILE = FilePathSchemas.limited(
             "sentinel-password-file",
             "File with the password for the sentinels in its first line. Default: password-file.");

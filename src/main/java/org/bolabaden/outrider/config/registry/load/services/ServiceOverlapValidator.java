@@ -35,7 +35,7 @@ final class ServiceOverlapValidator {
         this.hosts = new DuplicateNameChecker("duplicate host", mistakes);
         this.paths = new DuplicateNameChecker("duplicate path at the host", mistakes);
         this.ports = new DuplicateNameChecker("duplicate port", mistakes);
-        this.serverNames = new DuplicateNameChecker("duplicate name at this port", mistakes);
+        this.serverNames = new DuplicateNameChecker("duplicate SNI name at this port", mistakes);
     }
 
     /**

@@ -70,7 +70,7 @@ final class ServiceSchema {
             "cache",
             ScalarSchema.text(
                     "a cache policy",
-                    "static or all and a duration from 1s to 365d, such as \"static, 10m\"",
+                    "a scope (static or all) and a duration from 1s to 365d, such as \"static, 10m\"",
                     ServiceSchema::cache,
                     schema -> schema.put(
                             "pattern", "^((static|all) *, *)?([0-9]{1,9}(ms|s|m|h|d))+( *, *(static|all))?$")),

@@ -64,7 +64,7 @@ final class BackendHealthRulesSchema {
                                     "a mapping such as {half_life: 90s, suppress: 2400, reuse: 1500}",
                                     List.of(HALF_LIFE, SUPPRESS, REUSE, CEILING),
                                     BackendHealthRulesSchema::flap)),
-                    "Keep a flapping backend out until it is steady. Off unless set explicitly with --haproxy,"
+                    "Keep a flapping backend out until it is steady. Defaults to off when Outrider runs with --haproxy,"
                             + " and for servers that your own haproxy.cfg checks.")
             .byDefault(HealthCheckDampingSettings.DEFAULT.flap(), "on");
 

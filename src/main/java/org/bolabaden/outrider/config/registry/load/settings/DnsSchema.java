@@ -84,7 +84,7 @@ final class DnsSchema {
             ScalarSchemas.flag("drain", true, "Withdraw the records while this node is drained.");
     private static final Key<URI> CHECK = Key.optional(
             "check",
-            UrlSchemas.of("a check of the proxies"),
+            UrlSchemas.of("this node's proxy"),
             "The URL to probe on this host, every 5 s. Default: none, and a proxy is dead when `outrider"
                     + " status` says so.");
     private static final Key<String> HOST =

@@ -43,7 +43,8 @@ public final class HaproxySchema {
     private static final Key<String> FOLLOW = Key.optional(
             "follow",
             SOCKET_FORM,
-            "HAProxy's runtime socket, in place of socket. Each backend of that HAProxy becomes a service, as with run --haproxy.");
+            "HAProxy's runtime socket; set this key instead of `socket`."
+                    + " Each backend of that HAProxy becomes a service, as with run --haproxy.");
     private static final Key<Boolean> OBSERVE = ScalarSchemas.flag(
             "observe", false, "Change nothing in HAProxy, and say what would be changed, as with run --observe.");
     private static final Key<String> MASTER_SOCKET =

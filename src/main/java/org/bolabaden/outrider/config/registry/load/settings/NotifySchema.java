@@ -44,7 +44,7 @@ final class NotifySchema {
                     "a receiver's name", "1 to 64 letters, digits, '.', '-' and '_'", "[A-Za-z0-9._-]{1,64}"),
             "Its name in metrics, events and 'outrider notify'. Default: its kind.");
     private static final Key<Target> WEBHOOK =
-            Key.optional("webhook", NotifyTargetSchemas.WEBHOOK, "A program of your own. It gets JSON.");
+            Key.optional("webhook", NotifyTargetSchemas.WEBHOOK, "Your own HTTP endpoint. It gets JSON by POST.");
     private static final Key<Target> ALERTMANAGER = key(
             NotificationReceiver.Messenger.ALERTMANAGER,
             "An Alertmanager. Defaults: repeat_after 1m, most_per_hour 1000.");

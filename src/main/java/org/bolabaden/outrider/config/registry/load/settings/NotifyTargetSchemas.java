@@ -55,7 +55,8 @@ final class NotifyTargetSchemas {
             "token_header",
             ScalarSchemas.matching(
                             "the name of a header",
-                            "1 to 64 letters, digits and hyphens, and none that HTTP itself needs",
+                            "1 to 64 letters, digits and hyphens, and not Host, Connection, Content-Length,"
+                                    + " Content-Type or Transfer-Encoding",
                             "[A-Za-z0-9-]{1,64}")
                     .onlyIf(name -> !OURS.contains(name.toLowerCase(Locale.ROOT))),
             "The header that carries the bare token. Default: Authorization, as a bearer token.");
@@ -101,7 +102,7 @@ final class NotifyTargetSchemas {
             "chat",
             new ScalarSchema<>(
                     "a chat of Telegram",
-                    "its number, or \"@name\" of a channel",
+                    "a numeric chat ID, or \"@name\" of a channel",
                     Set.of(Scalar.Type.TEXT, Scalar.Type.NUMBER),
                     text -> Optional.of(text).filter(chat -> chat.matches(CHATS)),
                     schema -> schema.put("pattern", "^(" + CHATS + ")$")

@@ -26,7 +26,7 @@ final class RegistryRightsSchema {
                     FilePathSchemas.resolved(FilePathSchemas.WRITTEN
                             .onlyIf(path -> !ANSWERS.contains(path.toString()))
                             .hinting(text -> ANSWERS.contains(text)
-                                    ? "write a directory, or leave the key out: then services.yaml may read no files"
+                                    ? "name a directory, or leave the key out: then services.yaml may read no files"
                                     : ErrorHints.path(text))),
                     0,
                     "a directory or a list of them, such as /etc/bolabaden/secrets/registry"),

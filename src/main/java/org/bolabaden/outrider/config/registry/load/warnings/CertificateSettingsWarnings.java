@@ -26,7 +26,7 @@ final class CertificateSettingsWarnings {
             say.accept(
                     "certificates",
                     "are not used by any proxy on this node; expected builtin:traefik-http or builtin:haproxy-http"
-                            + " among the templates");
+                            + " under 'templates:' in watcher.yaml");
         }
         if (haproxy && settings.haproxy().socket().isEmpty()) {
             say.accept(

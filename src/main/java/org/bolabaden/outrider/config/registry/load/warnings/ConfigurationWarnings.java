@@ -71,8 +71,8 @@ public final class ConfigurationWarnings {
         if (anyPrimary && settings.haproxy().masterSocket().isEmpty()) {
             advice.warn(
                     "haproxy.master_socket",
-                    "is not set, so sessions to an earlier primary cannot be cut in the old workers that a reload of"
-                            + " HAProxy leaves behind; expected the socket of haproxy -W -S");
+                    "is not set, so after a failover Outrider cannot close sessions to the former primary in old"
+                            + " HAProxy workers (left by a reload); expected the socket of haproxy -W -S");
         }
         return List.copyOf(advice.lines);
     }

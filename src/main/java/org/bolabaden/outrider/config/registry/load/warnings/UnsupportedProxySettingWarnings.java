@@ -39,7 +39,8 @@ final class UnsupportedProxySettingWarnings {
                                     "builtin:.*-" + service.section().key()))) {
                 of.accept(
                         "",
-                        "has proxy settings, but no built-in template applies them on this node; add one under"
+                        "has proxy settings (such as paths, headers or timeouts),"
+                                + " but no built-in template applies them on this node; add one under"
                                 + " 'templates:' in watcher.yaml, or use service.site in your own template");
             }
             if (!service.wire().verified()) {
@@ -86,7 +87,8 @@ final class UnsupportedProxySettingWarnings {
             say.accept(
                     ".send_proxy",
                     "Traefik cannot send the PROXY protocol to http backends, so they refuse its requests; expected"
-                            + " builtin:haproxy-http, or backends that read X-Forwarded-For");
+                            + " the template builtin:haproxy-http in watcher.yaml,"
+                            + " or backends that read X-Forwarded-For");
         }
         if (traefik.httpsEntryPoint().isEmpty()
                 && entrance.options().or(entrance::resolver).isPresent()) {
