@@ -94,7 +94,8 @@ record InconsistentRoutingCauses(NodeName self, DiscoveredState state, Instant n
         if (route.nodes().indexOf(self) > 0 && !canPassOver(route)) {
             return Optional.of("another router has the priority just above that of "
                     + route.route().router()
-                    + ", so this node cannot skip its own copy; leave a gap between the priorities");
+                    + ", so this node cannot insert a router that forwards to the active copy instead of its own;"
+                    + " set the two routers' priorities further apart");
         }
         return state.known().offers().entrySet().stream()
                 .filter(node -> node.getValue().facts().isEmpty())

@@ -82,7 +82,8 @@ record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, R
                 .<RequestDestination>map(route -> new OfService(route.name()))
                 .findFirst()
                 .orElseGet(() ->
-                        yours(label.router(), Rule.asWritten(label.rule()), "which serves this node's clients alone"));
+                        yours(label.router(), Rule.asWritten(label.rule()), "which serves only clients that connect"
+                                + " to this node"));
     }
 
     private Stream<Candidate> ofOtherNodes(EntryPointScheme scheme) {
@@ -129,7 +130,8 @@ record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, R
                                 && closed.rule().startsWith(one.requests().rule())))
                 .map(one -> "is served by " + one.node() + " alone: " + one.reason())
                 .findFirst()
-                .orElse("is local only on another node; 'outrider discovered' there says why");
+                .orElse("belongs to a router that another node keeps local only; run 'outrider discovered' on that"
+                        + " node to see why");
     }
 
     private Stream<Candidate> atHome(EntryPointScheme scheme) {

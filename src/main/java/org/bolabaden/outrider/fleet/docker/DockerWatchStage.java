@@ -124,7 +124,7 @@ public final class DockerWatchStage implements Stage {
                 events.emit(Event.warn("docker_failed")
                         .reason(gone.getMessage()
                                 + "; Outrider uses the last known containers; check that Docker is running"
-                                + " and that discovery.docker is its socket"));
+                                + " and that discovery.docker in watcher.yaml names Docker's socket"));
             }
             return AFTER_FAULT;
         } finally {

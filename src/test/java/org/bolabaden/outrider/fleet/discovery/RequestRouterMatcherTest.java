@@ -62,7 +62,7 @@ class RequestRouterMatcherTest {
             shop.example.org/raw,                shop.example.org
             shop.example.org/admin/users,        shop-admin
             blog.example.org/,                   wildcard.example.org
-            shop.example.org/dashboard,          is refused here: Host(`shop.example.org`) && PathPrefix(`/dashboard`) is local only
+            shop.example.org/dashboard,          is refused here: Host(`shop.example.org`) && PathPrefix(`/dashboard`) belongs to a router that another node keeps local only
             shop.example.com/,                   nothing
             """)
     void theHighestRouterWhoseRuleTakesTheRequestIsNamed(String asked, String named, @TempDir Path directory)

@@ -33,7 +33,7 @@ public final class ErrorHints {
         if (WILDCARD.matcher(text).matches()) {
             return "this key takes no wildcard, unlike a service's hosts: write one name here";
         }
-        return COMMENT.matcher(text).matches() ? "a comment begins with a space and #" : "";
+        return COMMENT.matcher(text).matches() ? "if # starts a comment here, put a space before it" : "";
     }
 
     /**

@@ -167,11 +167,13 @@ public final class HaproxyForwardingProber {
         return Optional.of(
                 status == 0
                         ? "HAProxy does not answer at " + question.listener()
-                                + "; start it with the configuration rendered from builtin:haproxy-tcp, or"
-                                + " give discovery.hop_bind a free address of this machine"
+                                + "; start it with the configuration rendered from the template builtin:haproxy-tcp,"
+                                + " or"
+                                + " set discovery.hop_bind in watcher.yaml to a free address of this machine"
                         : "the program at " + question.listener()
-                                + " does not run the latest configuration rendered from builtin:haproxy-tcp;"
-                                + " reload HAProxy, or give discovery.hop_bind another port");
+                                + " does not run the latest configuration rendered from the template"
+                                + " builtin:haproxy-tcp;"
+                                + " reload HAProxy, or set discovery.hop_bind in watcher.yaml to another port");
     }
 
     /**
@@ -191,7 +193,8 @@ public final class HaproxyForwardingProber {
                                 + " answer at " + question.ownEdges().getFirst()
                         : "this node's Traefik does not reach HAProxy at " + question.listener()
                                 + "; for a Traefik in a bridge"
-                                + " network, set discovery.hop_bind to an address of the host that its container reaches");
+                                + " network, set discovery.hop_bind in watcher.yaml to an address of the host that"
+                                + " its container reaches");
     }
 
     /**
@@ -214,7 +217,8 @@ public final class HaproxyForwardingProber {
                 ? Optional.empty()
                 : Optional.of(
                         "HAProxy gets no answer from " + entryPoint.node() + " for " + hosts.getFirst()
-                                + "; it must reach that node, and trust its certificate by discovery.ca_file or the system's CAs");
+                                + "; check that HAProxy can reach that node, and that the certificate's CA is a"
+                                + " system CA or is in discovery.ca_file of watcher.yaml");
     }
 
     private static String request(Request question, NodeEntryPoint entryPoint, String what) {

@@ -35,7 +35,8 @@ public record ClientIpForwardingAdvice(ForwardingMethodSelector fleet) {
                         fleet.entryPoints().flatMap(this::ownHop),
                         excused()
                                 .map(route -> route
-                                        + "; set up the PROXY hop (forwarding between nodes with the PROXY protocol)"))
+                                        + "; set up the PROXY hop (forwarding between nodes with the PROXY protocol,"
+                                        + " see docs/own-proxies.md#configure-each-traefik)"))
                 .flatMap(Function.identity())
                 .distinct();
     }
@@ -51,7 +52,8 @@ public record ClientIpForwardingAdvice(ForwardingMethodSelector fleet) {
                         .map(variant -> new LocalOnlyRouter(
                                 route.router(),
                                 route.rule(),
-                                variant.getValue().needs().cause() + ". Only nodes with the PROXY hop serve it: "
+                                variant.getValue().needs().cause() + ". Only nodes that forward with the PROXY"
+                                        + " protocol serve it: "
                                         + remedy(variant.getKey())
                                         + HeaderForwardingPolicy.orHarmless(
                                                 variant.getValue().needs()),
@@ -133,7 +135,8 @@ public record ClientIpForwardingAdvice(ForwardingMethodSelector fleet) {
                                         + new HopUnavailableReasons(fleet).proxyLine(fleet.ownEntryPoint(scheme)),
                         withoutHaproxy().isEmpty()
                                 ? ""
-                                : "run a HAProxy with builtin:haproxy-tcp and haproxy.socket on "
+                                : "run a HAProxy, with haproxy.socket and the template builtin:haproxy-tcp in"
+                                        + " watcher.yaml, on "
                                         + String.join(", ", withoutHaproxy()))
                 .filter(step -> !step.isEmpty())
                 .collect(Collectors.joining(", and "));
@@ -167,7 +170,8 @@ public record ClientIpForwardingAdvice(ForwardingMethodSelector fleet) {
     private static Stream<String> limits(MultiHopTraefikSettings edge) {
         return edge.limitsByAddress().stream()
                 .map(name -> "the rate limit " + name
-                        + " counts all clients behind another node as one IP address: set up the PROXY hop, or give it sourceCriterion.requestHeaderName"
+                        + " counts all clients behind another node as one IP address: forward between nodes with the"
+                        + " PROXY protocol, or give the rate limit sourceCriterion.requestHeaderName"
                         + " with the header that has the client's address, such as X-Real-Ip");
     }
 

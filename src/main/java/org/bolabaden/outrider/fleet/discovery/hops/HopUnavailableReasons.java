@@ -28,13 +28,15 @@ public record HopUnavailableReasons(ForwardingMethodSelector choices) {
             return Optional.of(atOtherEntryPoint(choices.entered(entryPoint)));
         }
         return unmet(entryPoint, needs)
-                .map(why -> why + ". It needs the PROXY hop, and " + whyNoProxy(choices.entered(entryPoint))
+                .map(why -> why + ". The route must be forwarded with the PROXY protocol,"
+                        + " but " + whyNoProxy(choices.entered(entryPoint))
                         + HeaderForwardingPolicy.orHarmless(needs));
     }
 
     /** Returns why a pattern of hosts does not reach that entry point. By headers, all its names would share one certificate check. */
     public String ofPattern(NodeEntryPoint entryPoint) {
-        return "a host pattern needs the PROXY hop, and " + whyNoProxy(choices.entered(entryPoint));
+        return "a host pattern must be forwarded with the PROXY protocol,"
+                + " but " + whyNoProxy(choices.entered(entryPoint));
     }
 
     private Optional<String> unmet(NodeEntryPoint entryPoint, HeaderForwardingRequirements needs) {
@@ -90,7 +92,8 @@ public record HopUnavailableReasons(ForwardingMethodSelector choices) {
                 : choices.edge(entryPoint).orElseThrow() + " does not lead to the entry point " + entryPoint(entryPoint)
                         + " of "
                         + entryPoint.node()
-                        + ", where its clients arrive; publish that entry point at the node's address, or correct discovery.edge there";
+                        + ", where its clients arrive; publish that entry point at the node's address, or correct"
+                        + " the Traefik URL (discovery.edge) in that node's watcher.yaml";
     }
 
     String whyNoProxy(NodeEntryPoint entryPoint) {
@@ -98,14 +101,16 @@ public record HopUnavailableReasons(ForwardingMethodSelector choices) {
                 .facts()
                 .filter(TraefikForwardingSettings::provable)
                 .isEmpty()) {
-            return entryPoint.node() + " runs an earlier release, or lacks builtin:traefik-http among its templates";
+            return entryPoint.node() + " runs an earlier release, or lacks builtin:traefik-http under 'templates' in"
+                    + " its watcher.yaml";
         }
         if (choices.masquerades(entryPoint)) {
             return masquerading(entryPoint);
         }
         if (!choices.carries()) {
-            return "this node needs a HAProxy with builtin:haproxy-tcp and haproxy.socket in watcher.yaml, and entry points without"
-                    + " proxyProtocol.insecure and notAppendXForwardedFor";
+            return "this node needs a HAProxy, with haproxy.socket and the template builtin:haproxy-tcp in"
+                    + " watcher.yaml, and its Traefik's entry points must set neither"
+                    + " proxyProtocol.insecure nor notAppendXForwardedFor";
         }
         if (choices.takesProxy(entryPoint)) {
             return choices.known()

@@ -27,10 +27,10 @@ public final class StalledNodeMoveCauses {
         return Cause.ofConfiguration(
                 CauseKind.MOVE,
                 former.value(),
-                name + " is still reached under its former name " + former,
+                name + " was renamed in services.yaml, but still uses its former name " + former,
                 "services.yaml has " + name + " at the address of " + former
-                        + ", and that node is not reachable under its new name",
-                "Give that node the same services.yaml, write 'node: " + name
+                        + ", but the host at that address does not answer to the new name yet",
+                "Copy this services.yaml to the renamed host, write 'node: " + name
                         + "' into its watcher.yaml, and restart its Outrider.",
                 since);
     }
@@ -43,7 +43,8 @@ public final class StalledNodeMoveCauses {
                 "the node's new Traefik URL does not answer, or does not match its address in services.yaml;"
                         + " the former address is used for "
                         + NodeAddressTransitions.LONGEST_HOLD.toMinutes() + " minutes at the most",
-                "Give all nodes the same services.yaml, and look at discovery.edge on " + node + ".",
+                "Give all nodes the same services.yaml, and check the Traefik URL (discovery.edge) in watcher.yaml"
+                        + " on " + node + ".",
                 since);
     }
 }

@@ -163,7 +163,8 @@ final class AdvertisedRouteCollector {
             return byHost;
         }
         if (closed.contains(host)) {
-            return Optional.of("another router for " + host + " has TLS options that keep it local only");
+            return Optional.of("another router for " + host + " has TLS options that other nodes cannot apply, so"
+                    + " the whole host is local only");
         }
         return ofRule(router, new HostNameOrWildcard(host));
     }

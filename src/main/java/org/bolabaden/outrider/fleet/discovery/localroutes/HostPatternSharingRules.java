@@ -44,7 +44,7 @@ record HostPatternSharingRules(LocalOnlyRules local, Optional<TraefikVersion> ve
     Optional<String> lackOfEntry(HostNameOrWildcard pattern) {
         return local.names().hasEntry(pattern)
                 ? Optional.empty()
-                : Optional.of("a host pattern is shared only if services.yaml names it: "
+                : Optional.of("other nodes serve a host pattern only if services.yaml names it: "
                         + HostPatternSharingReport.entry(pattern));
     }
 

@@ -66,7 +66,8 @@ public record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig 
                 .flatMap(name -> Optional.ofNullable(config.tlsOptions().get(name))
                         .map(LocalOnlyRules::fault)
                         .orElseGet(() -> router.hasOwnTlsOptions()
-                                ? Optional.of("are not defined in Traefik's dynamic directory, so they may ask for a"
+                                ? Optional.of("are not defined in Traefik's dynamic directory, so Outrider cannot"
+                                        + " tell whether they ask for a"
                                         + " client certificate")
                                 : Optional.empty())
                         .map(why -> "its TLS options " + name + " " + why));
@@ -103,7 +104,7 @@ public record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig 
     /** Returns why each node keeps a name or a pattern to itself, whether or not services.yaml has an entry for it. */
     Optional<String> ofClaimed(String host) {
         if (NodeSubdomainMatcher.names(host, self)) {
-            return Optional.of(host + " has this node's name in it");
+            return Optional.of(host + " has this node's name in it, so only this node serves it");
         }
         Optional<String> byCopies = copies.whyAtHome(host);
         if (byCopies.isEmpty() && !names.takes(host)) {

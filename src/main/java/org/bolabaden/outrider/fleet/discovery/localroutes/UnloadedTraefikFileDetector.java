@@ -106,7 +106,7 @@ public record UnloadedTraefikFileDetector(NodeName self, List<UserDynamicFile> f
                         "invalid_file",
                         "an error that stops Traefik's file provider",
                         file.path() + " on " + self + " " + why,
-                        "Fix the error in Traefik's log, or remove the file." + STOPS_ALL,
+                        "Fix the error that Traefik's log reports, or remove the file." + STOPS_ALL,
                         false));
     }
 
@@ -127,7 +127,7 @@ public record UnloadedTraefikFileDetector(NodeName self, List<UserDynamicFile> f
                 "file_not_loaded",
                 "a router that Traefik has not loaded",
                 file.path() + " on " + self + " defines a router for this host, but Traefik has not loaded it",
-                "Fix the error in Traefik's log. Common errors are an empty section such as 'middlewares:"
+                "Fix the error that Traefik's log reports. Common errors are an empty section such as 'middlewares:"
                         + " {}', an unknown key, and a router's name that another file has too." + STOPS_ALL,
                 true);
     }

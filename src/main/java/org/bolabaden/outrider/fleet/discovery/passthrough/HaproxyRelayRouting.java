@@ -85,8 +85,9 @@ record HaproxyRelayRouting(SniRouteDecision choice, Set<Endpoint> listening, Pas
             return Optional.empty();
         }
         if (links().findAny().isEmpty()) {
-            return Optional.of("the connections do not go through this node's HAProxy, which needs builtin:haproxy-tcp,"
-                    + " haproxy.socket and a Traefik in the host's network");
+            return Optional.of("the connections do not go through this node's HAProxy, which needs the template"
+                    + " builtin:haproxy-tcp"
+                    + " and haproxy.socket in watcher.yaml, and a Traefik in the host's network");
         }
         return whyDirect(choice)
                 .or(() -> ownPort(choice)

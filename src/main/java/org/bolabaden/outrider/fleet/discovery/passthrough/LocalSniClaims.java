@@ -178,10 +178,12 @@ public final class LocalSniClaims {
     private Optional<String> fault(String host, List<Router> routers, String condition) {
         if (!policy.writesRouters()) {
             return Optional.of(
-                    "it needs TLS passthrough, which needs builtin:traefik-http among this node's templates");
+                    "it needs TLS passthrough; add builtin:traefik-http under 'templates' in this node's"
+                            + " watcher.yaml");
         }
         if (!TcpRuleExtraMatchers.canBe(condition)) {
-            return Optional.of("other nodes cannot use its rule, expected HostSNI with ClientIP and ALPN");
+            return Optional.of("other nodes cannot use its rule, expected HostSNI, optionally combined with ClientIP"
+                    + " or ALPN");
         }
         boolean conflict = routers.getFirst().protocol() == Protocol.HTTP
                 && routers.stream().map(Router::tlsOptions).distinct().count() > 1;

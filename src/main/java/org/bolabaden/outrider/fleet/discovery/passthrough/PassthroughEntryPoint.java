@@ -59,7 +59,8 @@ record PassthroughEntryPoint(int port, EntryPoint settings, List<Router> tcp, Li
         }
         return Optional.of("it listens at " + one.name() + ", but nodes identify an entry point by its port,"
                 + " and port " + one.port()
-                + " of this node may lead to another entry point");
+                + " of this node may lead to another entry point; give the router's entry point a fixed port of its"
+                + " own, other than 443");
     }
 
     private static Stream<Router> working(TraefikConfig.Routing routing, EntryPoint at) {

@@ -122,7 +122,7 @@ record SniRouteDecision(
     private Optional<String> whyNoRouter() {
         Optional<PassthroughEntryPoint> at = local.entryPoint(name.port());
         if (!local.writesRouters()) {
-            return Optional.of("this node lacks builtin:traefik-http among its templates");
+            return Optional.of("this node lacks builtin:traefik-http under 'templates' in its watcher.yaml");
         }
         if (at.isEmpty()) {
             return Optional.of("this node's Traefik has no entry point at port " + name.port()
@@ -176,7 +176,7 @@ record SniRouteDecision(
                 .or(() -> entryPoint().flatMap(this::refusal))
                 .or(() -> turn().filter(turn -> inTurn(turn).isEmpty())
                         .map(turn -> turn.node()
-                                .map(node -> "its active copy on " + node + " does not serve it now")
+                                .map(node -> "the active copy on " + node + " is not serving this host name now")
                                 .orElse(turn.whyNone())));
     }
 

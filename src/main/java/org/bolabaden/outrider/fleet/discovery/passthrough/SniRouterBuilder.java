@@ -227,7 +227,7 @@ record SniRouterBuilder(
                 drained,
                 chosen,
                 chosen && claim.kind() == SniClaim.Kind.TCP,
-                down ? CONTAINER_DOWN : "Traefik has the router " + claim.router());
+                down ? CONTAINER_DOWN : "Traefik has loaded its router " + claim.router());
     }
 
     private PassthroughReplicas.Copy copy(SniClaimingNode owner, Optional<NodeName> chosen) {
@@ -256,7 +256,7 @@ record SniRouterBuilder(
                 .filter(claim -> claim.kind() == SniClaim.Kind.CLIENT_CERTIFICATE)
                 .isPresent()) {
             return "Traefik always routes an mTLS host to its own node's container, although the copy on "
-                    + first.node() + " is older";
+                    + first.node() + " is older and should be the only active one";
         }
         return choice.whyNotPassed().orElseGet(() -> lacking(first));
     }
@@ -271,7 +271,7 @@ record SniRouterBuilder(
                         + " has not agreed to the TLS passthrough yet; it must be running, and reach this node"
                 : blocking.getFirst()
                         + " may still pass other nodes' connections for this host name to this node, and a"
-                        + " connection may cross"
+                        + " connection, to prevent loops, may cross"
                         + " at most three nodes; start Outrider on that node, or remove that node from services.yaml";
     }
 

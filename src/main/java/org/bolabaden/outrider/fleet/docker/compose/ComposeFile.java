@@ -125,7 +125,8 @@ record ComposeFile(Path path, JsonNode tree, Map<String, String> places, List<St
         unknown(tree, SECTIONS).forEach(key -> found.add("the unknown key " + key + " in " + path.getFileName()));
         tree.path("services")
                 .forEachEntry((name, service) ->
-                        unknown(service, KEYS).forEach(key -> found.add("the unknown key " + key + " of " + name)));
+                        unknown(service, KEYS).forEach(key -> found.add("the unknown key " + key + " in the"
+                                + " service " + name)));
         return found;
     }
 

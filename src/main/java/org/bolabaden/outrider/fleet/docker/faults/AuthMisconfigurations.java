@@ -192,7 +192,7 @@ final class AuthMisconfigurations {
                         .anyMatch(user -> !USER.matcher(user.strip()).matches()))
                 .map(login -> note(
                         "hash " + login.name(),
-                        "no password can match a user of the auth middleware " + login.name(),
+                        "a user can never log in through the auth middleware " + login.name(),
                         "the labels of " + one.container().place()
                                 + " list a user without a complete bcrypt, MD5 or SHA-1 hash",
                         "Generate the entry with 'htpasswd -nB USER'. Double each $ in a Compose file, and"

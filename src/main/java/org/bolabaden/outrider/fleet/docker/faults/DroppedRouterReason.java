@@ -82,7 +82,7 @@ record DroppedRouterReason(String kind, String why, String next) {
     private static DroppedRouterReason renamed(Container container, String label, String known) {
         return new DroppedRouterReason(
                 "misspelt_label",
-                "it does not know the label " + label + " of " + container.place(),
+                "it does not know the label " + label + " on the container " + container.place(),
                 "Rename the label '" + label + "' to '" + known + "'.");
     }
 
@@ -105,7 +105,7 @@ record DroppedRouterReason(String kind, String why, String next) {
                 .findFirst()
                 .map(label -> new DroppedRouterReason(
                         "unknown_label",
-                        "it does not know the label " + label + " of " + container.place(),
+                        "it does not know the label " + label + " on the container " + container.place(),
                         "Remove the label '" + label + "', or look up the correct name in Traefik's documentation."));
     }
 

@@ -100,7 +100,7 @@ class ErrorHintsTest {
                 "{host: 'http://node1', port: 80}|write only the host here and its port in 'port'",
                 "{host: 'node1:80', port: 80}|write node1 here, and 80 as the port",
                 "{host: \u201cnode1\u201d, port: 80}|typographic quotes",
-                "{host: node1, port: 80#web}|a comment begins with a space",
+                "{host: node1, port: 80#web}|if # starts a comment here",
                 "{host: node1, port: 80, weight: 1\u00a0}|no-break space"
             })
     void whatHasNoMeaningHereIsAnsweredWithTheRemedy(String backend, String remedy) {

@@ -87,7 +87,7 @@ class LoginAdviceTest {
             assertThat(notes(site("wiki", damaged, "routers.wiki.middlewares=staff")))
                     .singleElement()
                     .asString()
-                    .contains("no password can match")
+                    .contains("a user can never log in")
                     .doesNotContain("tDICXhTdG");
         }
     }
