@@ -113,7 +113,7 @@ public record GoneServiceEvents(Map<ServiceName, Outage> outages, Set<ServiceNam
 
     private static Event lapse(GoneService gone, Predicate<NodeName> members) {
         String why = members.test(gone.node())
-                ? gone.node() + " no longer lists it; last known state: " + gone.sentence()
+                ? gone.node() + " no longer reports it as missing; last known state: " + gone.sentence()
                 : gone.node() + " has left the fleet";
         return Event.info("route_forgotten")
                 .service(gone.service())

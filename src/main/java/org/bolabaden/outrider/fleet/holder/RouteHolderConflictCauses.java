@@ -30,7 +30,8 @@ record RouteHolderConflictCauses(RouteHolderElection decision, RouteHolderRecord
         }
         if (decision.ledger().hasNote(LocalCopyInfo.Kind.SERVED_TOO, holder.place(), one)) {
             return Optional.of(twoCopies(
-                    one, "received traffic while its node was unaware of " + holder.id() + ", and is refused now"));
+                    one, "received traffic before its node learned of the active copy, " + holder.id()
+                            + ", and is denied traffic now"));
         }
         if (!holder.place().isByOwnLabel() && one.node().equals(holder.node())) {
             // A rival whose router outranks the holder's is closed, and the holder with it.
@@ -67,7 +68,7 @@ record RouteHolderConflictCauses(RouteHolderElection decision, RouteHolderRecord
         return Cause.ofOutage(
                 CauseKind.SECOND_COPY,
                 name() + " " + one.node(),
-                name() + " is down: the copy on " + one.node() + " is refused",
+                name() + " is down: the copy on " + one.node() + " is denied traffic",
                 words().state(),
                 "If " + one.id() + " has the data, remove any other copy"
                         + (decision.canBeForgotten(holder) ? " and run " + words().forget() : "")
@@ -96,7 +97,7 @@ record RouteHolderConflictCauses(RouteHolderElection decision, RouteHolderRecord
         return Cause.ofConfiguration(
                 CauseKind.SECOND_COPY,
                 name() + " " + one.node(),
-                "a second copy of " + name() + " on " + one.node() + " is refused",
+                "a second copy of " + name() + " on " + one.node() + " is denied traffic",
                 words().whyRefused(one) + earlier,
                 "Run 'docker compose down' for each copy that lacks the data. If that includes the one on "
                         + holder.node() + ", or that node is lost, also run " + words().forget() + ".",
@@ -107,9 +108,10 @@ record RouteHolderConflictCauses(RouteHolderElection decision, RouteHolderRecord
         return Cause.ofOutage(
                 CauseKind.TURN,
                 name(),
-                name() + " is refused at this node",
+                name() + " is unavailable through this node",
                 RouteHolderStatusText.WAITS,
-                "'outrider peers' shows which nodes do not answer. Without them, this node soon uses the"
+                "'outrider peers' shows which nodes do not answer. If they stay silent until the wait ends,"
+                        + " this node uses the"
                         + " copy that it last knew as active.",
                 since,
                 List.of(name()));

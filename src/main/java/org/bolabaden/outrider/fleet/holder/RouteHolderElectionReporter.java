@@ -56,7 +56,7 @@ public record RouteHolderElectionReporter(RouteHolderElection decision) {
         return Cause.ofOutage(
                 CauseKind.TURN,
                 name,
-                name + " is refused at this node",
+                name + " is unavailable through this node",
                 why,
                 "Fix the network link. If the unreachable nodes are really down, run " + drains + " here.",
                 since,
@@ -78,7 +78,8 @@ public record RouteHolderElectionReporter(RouteHolderElection decision) {
                 "",
                 "with one-at-a-time, the copy on " + nodes.get(1) + " takes the writes while that on "
                         + nodes.getFirst() + " is down or drained, and Outrider copies no data between them",
-                "If each copy has its own data, as databases do, write outrider.copies: single. Then no other copy ever takes over.",
+                "If each copy has its own data, as databases do, set the label outrider.copies: single"
+                        + " on each container. Then no other copy ever takes over.",
                 since,
                 Cause.About.CONFIGURATION,
                 List.of()));

@@ -41,8 +41,8 @@ record RouteHolderStatusText(RouteHolderElection decision, RouteHolderRecord hol
         return switch (holder.standing()) {
             case HOLDS -> holder.id() + " has " + what;
             case REMOVED ->
-                holder.id() + " had " + what
-                        + " and was removed; to protect the data, a refused copy does not take over automatically";
+                holder.id() + " served " + what
+                        + " and was removed; to protect the data, no other copy takes over automatically";
             case FORGOTTEN ->
                 holder.id() + " was released by 'outrider forget', and " + what
                         + " is reassigned as soon as exactly one container claims it";

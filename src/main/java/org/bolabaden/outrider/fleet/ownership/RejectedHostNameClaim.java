@@ -61,14 +61,15 @@ public record RejectedHostNameClaim(Claim claim, Kind kind, Optional<Claim> hold
         String remedy = nodes.isDead(holder.node())
                 ? ". " + holder.node()
                         + " is dead, but a name with access control does not fail over to a container that already"
-                        + " existed."
+                        + " existed before that node died, since it may be a different application."
                         + " To hand it over, write into services.yaml: " + owner(claim)
                 : ": give one of them another host name, or assign it to a node in services.yaml: " + owner(holder);
         return new RejectedHostNameClaim(
                 claim,
                 Kind.CONTESTED,
                 Optional.of(holder),
-                claim.description() + " has another application at " + claim.host() + " than " + holder.description()
+                claim.description() + " claims " + claim.host() + " but runs a different application from "
+                        + holder.description()
                         + ", which keeps the name" + remedy);
     }
 
@@ -91,9 +92,10 @@ public record RejectedHostNameClaim(Claim claim, Kind kind, Optional<Claim> hold
                 Optional.of(holder),
                 claim.node() + " has a router for plain HTTP at " + claim.host() + ", and so does "
                         + holder.description()
-                        + ", which keeps the plain HTTP traffic. HTTPS is not affected. If both lead to one"
+                        + ", which keeps the plain HTTP traffic. HTTPS is not affected. If both routers serve one"
                         + " application, run it on"
-                        + " the same nodes as the one for HTTPS; if not, remove one of the routers");
+                        + " the same nodes as the application that serves this host's HTTPS;"
+                        + " if not, remove one of the routers");
     }
 
     /** Returns the line that the user can add to services.yaml to give the host to this container's node. */

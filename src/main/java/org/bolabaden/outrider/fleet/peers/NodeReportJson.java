@@ -244,7 +244,8 @@ public record NodeReportJson(
             for (String list : BOUNDED) {
                 if (root.at(list).size() > MAX) {
                     throw new IllegalArgumentException(
-                            "it has a list of " + root.at(list).size() + " entries, which is too long");
+                            "a list in the peer's report has " + root.at(list).size()
+                                    + " entries, more than Outrider accepts");
                 }
             }
             return JsonRecords.read(root, NodeReportJson.class);

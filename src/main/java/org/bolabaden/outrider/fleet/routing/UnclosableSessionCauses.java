@@ -45,8 +45,9 @@ record UnclosableSessionCauses(Configuration running, PassthroughRouting passed,
                                 .allMatch(variant -> canEnd(service, variant)))
                         .findFirst()
                         .map(_ -> "Outrider can close them only if HAProxy forwards them with the"
-                                + " PROXY protocol, which needs builtin:haproxy-tcp,"
-                                + " haproxy.socket and all nodes in proxyProtocol.trustedIPs");
+                                + " PROXY protocol, which needs the template builtin:haproxy-tcp and"
+                                + " haproxy.socket in watcher.yaml,"
+                                + " and all nodes in Traefik's proxyProtocol.trustedIPs");
         };
     }
 

@@ -20,7 +20,8 @@ public enum AuxiliaryRouterFile {
 
     static void requireOwnName(String name) {
         if (!name.startsWith(":")) {
-            throw new IllegalArgumentException(name + " could be the name of an element of the user's");
+            throw new IllegalArgumentException(name + " must start with ':',"
+                    + " or it could clash with a name in the user's Traefik configuration");
         }
     }
 

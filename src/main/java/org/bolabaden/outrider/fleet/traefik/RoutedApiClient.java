@@ -160,7 +160,8 @@ final class RoutedApiClient {
             return ApiHealth.API_OFF + "; add 'api: {}' to its static configuration";
         }
         return statuses.contains(ApiRouterFile.NOT_LOCAL)
-                ? "Traefik sees Outrider's requests coming from an address that is not this machine's"
+                ? "Traefik sees Outrider's requests coming from an address that is not this machine's,"
+                        + " and denies them access to its API; check for NAT or a proxy between the two"
                 : refused.apply(statuses.getFirst());
     }
 

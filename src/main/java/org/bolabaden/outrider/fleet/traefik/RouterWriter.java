@@ -11,12 +11,14 @@ public interface RouterWriter {
     RouterWriter NONE = new RouterWriter() {
         @Override
         public void keep(List<Path> rendered, AuxiliaryRouters routers) throws IOException {
-            throw new IOException("only the sidecar writes " + routers.file().fileName());
+            throw new IOException("only the running sidecar, not a CLI command,"
+                    + " writes " + routers.file().fileName());
         }
 
         @Override
         public void remove(List<Path> rendered, AuxiliaryRouterFile file) throws IOException {
-            throw new IOException("only the sidecar removes " + file.fileName());
+            throw new IOException("only the running sidecar, not a CLI command,"
+                    + " removes " + file.fileName());
         }
     };
 

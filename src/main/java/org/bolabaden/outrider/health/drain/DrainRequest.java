@@ -40,7 +40,7 @@ public record DrainRequest(
         time.filter(span -> span.compareTo(SHORTEST) < 0 || span.compareTo(LONGEST) > 0)
                 .ifPresent(span -> {
                     throw new IllegalArgumentException(
-                            "the time is " + DurationText.of(span) + ", expected 1s to 365d");
+                            "the drain duration is " + DurationText.of(span) + ", expected 1s to 365d");
                 });
     }
 

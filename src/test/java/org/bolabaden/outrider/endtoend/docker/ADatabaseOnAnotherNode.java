@@ -296,7 +296,7 @@ class ADatabaseOnAnotherNode {
         createTable(holder, "db-db-1");
         createTable(strays, "db-db-1");
         createTable(strays, "blog-db-1");
-        awaitCause(client, "a second copy of db on node1.example.org is refused");
+        awaitCause(client, "a second copy of db on node1.example.org is denied traffic");
         NumberedWrites writes = new NumberedWrites(all);
         writes.start();
         writes.awaitMore(all);
@@ -326,7 +326,7 @@ class ADatabaseOnAnotherNode {
         holder.sh(onOwnDisk("docker compose -f /srv/db/compose.yaml down --timeout 120"));
         strays.sh(
                 onOwnDisk("docker compose -f /srv/db/compose.yaml down; docker compose -f /srv/db/compose.yaml up -d"));
-        awaitCause(client, "db is down: the copy on node1.example.org is refused");
+        awaitCause(client, "db is down: the copy on node1.example.org is denied traffic");
         holder.sh(onOwnDisk("docker compose -f /srv/db/compose.yaml up -d"));
         writes.assertAllAreOn(holder, "an update of both copies");
 

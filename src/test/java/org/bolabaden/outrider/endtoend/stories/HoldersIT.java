@@ -238,7 +238,7 @@ class HoldersIT {
         VAULT.runOn(alder);
         awaitWords(
                 "/api/v1/overview",
-                "a second copy of vault on alder is refused",
+                "a second copy of vault on alder is denied traffic",
                 "a second copy of vault.example.org on alder");
 
         awaitAnswers(VAULT, "birch");
@@ -289,7 +289,8 @@ class HoldersIT {
 
         alder.outrider().start();
         Reports.eventually(
-                () -> assertThat(Reports.overview(alder).toString()).contains("vault is refused at this node"));
+                () -> assertThat(Reports.overview(alder).toString())
+                        .contains("vault is unavailable through this node"));
 
         // Birch has no Outrider, so its HAProxy ends the wait by itself.
         Reports.eventually(() -> assertThat(isServed(birch, VAULT.atPort())).isTrue());
@@ -328,7 +329,7 @@ class HoldersIT {
     void theSameRouterWithAnotherRuleIsARival() {
         runNotes(birch, "notes", " && !PathPrefix(`/admin`)");
 
-        awaitWords("/api/v1/overview", "a second copy of notes.example.org on birch is refused");
+        awaitWords("/api/v1/overview", "a second copy of notes.example.org on birch is denied traffic");
         Reports.eventually(
                 () -> assertThat(List.of(notesAt(alder), notesAt(birch))).containsExactly("alder", NO_CONTAINER));
 
@@ -343,7 +344,7 @@ class HoldersIT {
         awaitWords("/api/v1/overview", "two copies of notes.example.org have served clients");
 
         alder.docker().remove("notes");
-        awaitWords("/api/v1/overview", "notes.example.org is down: the copy on alder is refused");
+        awaitWords("/api/v1/overview", "notes.example.org is down: the copy on alder is denied traffic");
         awaitNotes(NO_CONTAINER);
 
         assertThat(birch.outrider().run("forget", "notes.example.org").exit()).isZero();

@@ -50,7 +50,8 @@ class HostNameOwnershipRulesFilesTest {
         HostNameOwnershipRules owners = owners("discovery: {names: ['!shop.example.org']}");
 
         assertThat(owners.whyNot(SHOP, BIRCH))
-                .hasValue("services.yaml does not allow container labels to define shop.example.org");
+                .hasValue("services.yaml does not allow container labels to define shop.example.org"
+                        + ": the name is already under http:, or discovery.names excludes it");
         assertThat(owners.whyNot("blog.example.org", BIRCH)).isEmpty();
     }
 

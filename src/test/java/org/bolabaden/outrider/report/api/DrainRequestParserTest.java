@@ -38,8 +38,8 @@ class DrainRequestParserTest {
         {"reason": "a\\nb"}        | the reason has a line break
         {"for": "soon"}            | 'for' is 'soon', expected a duration such as 30m
         {"for": 30}                | 'for' is not a string
-        {"for": "0s"}              | the time is 0s, expected 1s to 365d
-        {"for": "366d"}            | the time is 366d, expected 1s to 365d
+        {"for": "0s"}              | the drain duration is 0s, expected 1s to 365d
+        {"for": "366d"}            | the drain duration is 366d, expected 1s to 365d
         {"force": "yes"}           | 'force' is neither true nor false
         """)
     void whatIsWrongIsNamed(String body, String message) {

@@ -477,7 +477,7 @@ class HoldersTest {
         assertThat(writes()).containsOnly("shop@node2");
         assertThat(node(1).causes())
                 .extracting(Cause::title)
-                .containsExactly("a second copy of db on node1 is refused");
+                .containsExactly("a second copy of db on node1 is denied traffic");
     }
 
     @Test

@@ -18,7 +18,8 @@ public sealed interface TcpLabelConflict {
                     service,
                     service + " is not served on this node",
                     "port " + port
-                            + " is in use by another program on this node, and stays reserved for that program while it is stopped",
+                            + " is in use by another program on this node; Outrider does not take the port"
+                            + " automatically, even after that program stops",
                     "Stop the program that 'sudo ss -ltnp sport = :" + port
                             + "' names and run 'outrider render --force', or choose another port in outrider.tcp.",
                     now);
@@ -38,7 +39,9 @@ public sealed interface TcpLabelConflict {
                     containers + " " + port,
                     containers + " is not served at port " + port,
                     reason,
-                    "Give it another name or port (outrider.tcp=OTHER_PORT:ITS_PORT). If it is a copy, give both Compose projects the same 'name:'.",
+                    "Give this service another name, or another port with the label"
+                            + " outrider.tcp=OTHER_PORT:CONTAINER_PORT. If both are copies of one application,"
+                            + " give both Compose projects the same 'name:'.",
                     now);
         }
     }

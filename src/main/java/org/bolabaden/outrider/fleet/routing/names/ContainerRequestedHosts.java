@@ -102,7 +102,8 @@ public final class ContainerRequestedHosts {
     }
 
     private static String atHome(NodeName node) {
-        return node + " keeps it local only; 'outrider discovered' on " + node + " says why";
+        return node + " keeps this route local only, so other nodes do not serve it;"
+                + " 'outrider discovered' on " + node + " says why";
     }
 
     private Stream<RequestedHostPort> rows(FleetRouteClaims claims, Predicate<Claim> wanted) {

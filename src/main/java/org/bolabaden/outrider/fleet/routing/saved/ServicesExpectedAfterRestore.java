@@ -31,7 +31,7 @@ public final class ServicesExpectedAfterRestore {
     private static final String NAME = "restored.json";
     private static final String OF_THE_BACKUP = "restored-from";
     private static final String OF_A_PEER = "restored-by";
-    private static final StateFile<Mark> FILE = StateFile.of(Mark.class, "the mark of a restore");
+    private static final StateFile<Mark> FILE = StateFile.of(Mark.class, "a restore marker file");
 
     private ServicesExpectedAfterRestore() {}
 

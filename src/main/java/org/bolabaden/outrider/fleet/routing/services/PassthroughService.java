@@ -95,7 +95,7 @@ public record PassthroughService(Service service, PassthroughReplicas copies) {
                         service.name().value(),
                         copies.name().host() + " may be served by two copies at a time",
                         why,
-                        "Fix that, or stop one of the copies.",
+                        "Stop one of the copies, or fix the reported routing problem.",
                         now));
     }
 

@@ -182,9 +182,9 @@ final class CheckConnection extends DeadlineTask {
                     case Handshaking handshaking -> FailureReasonMapper.tls("timeout");
                     case Talking talking -> new FailureReason(Kind.RESPONSE_TIMEOUT);
                     case Sending sending -> new FailureReason(Kind.RESPONSE_TIMEOUT);
-                    case Preparing preparing -> throw new IllegalStateException("a deadline that stands still");
-                    case Staying staying -> throw new IllegalStateException("who stays has passed");
-                    case Ended ended -> throw new IllegalStateException("a deadline after the end");
+                    case Preparing preparing -> throw new IllegalStateException("a check timed out while paused");
+                    case Staying staying -> throw new IllegalStateException("a check timed out after it had passed");
+                    case Ended ended -> throw new IllegalStateException("a check timed out after it had finished");
                 });
     }
 

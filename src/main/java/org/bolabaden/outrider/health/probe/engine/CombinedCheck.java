@@ -153,7 +153,7 @@ final class CombinedCheck extends DeadlineTask {
 
     @Override
     void onTimeout(long now) {
-        throw new IllegalStateException("a round has no deadline, its members have");
+        throw new IllegalStateException("a combined health check cannot time out; only its individual checks can");
     }
 
     @Override

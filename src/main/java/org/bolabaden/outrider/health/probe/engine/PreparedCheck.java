@@ -176,7 +176,7 @@ final class PreparedCheck {
 
     /** Returns the check's command. Call it only if {@link #runsCommand} is true. */
     ExternalCommand command() {
-        return Objects.requireNonNull(command, "a check over a connection");
+        return Objects.requireNonNull(command, "this health check is not of type exec, so it has no command");
     }
 
     /** Returns true if the check sends the first bytes, or waits for no bytes at all. */

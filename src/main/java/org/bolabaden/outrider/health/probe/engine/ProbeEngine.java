@@ -83,7 +83,8 @@ public final class ProbeEngine implements Stage {
             engine.thread.start();
             return engine;
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot start the checks: no selector", e);
+            throw new UncheckedIOException("cannot start health checks: opening the socket selector (epoll) failed;"
+                    + " check the open-files limit (ulimit -n)", e);
         }
     }
 
@@ -185,7 +186,8 @@ public final class ProbeEngine implements Stage {
     public CompletionStage<ProbeResult> probePatiently(Backend backend, Duration patience) {
         if (singleChecks.size() >= settings.maxConcurrent() / 8) {
             return CompletableFuture.failedFuture(
-                    new RejectedExecutionException("long checks would hold up the others"));
+                    new RejectedExecutionException("a probe with a long timeout was skipped,"
+                            + " because it would delay the regular health checks"));
         }
         return single(
                 PreparedCheck.of(backend, settings).within(patience),

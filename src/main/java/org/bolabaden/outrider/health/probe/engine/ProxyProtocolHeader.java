@@ -19,7 +19,7 @@ final class ProxyProtocolHeader {
         ByteBuffer header = StandardCharsets.US_ASCII.encode(version == 2 ? BINARY : line(stream.localAddress(), peer));
         stream.write(header);
         if (header.hasRemaining()) {
-            throw new IOException("the header of the PROXY protocol was not taken");
+            throw new IOException("the PROXY protocol header could not be written to the socket in full");
         }
     }
 

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
  */
 final class ResourceLimitReporter {
     /** The event is created in advance, reason included, because on a JVM loading a class takes a descriptor too. */
-    private static final Event LIMITED = Event.warn("probe_limited").reason("a limit of this process");
+    private static final Event LIMITED = Event.warn("probe_limited").reason("health checks hit an OS resource limit");
 
     private static final Event UNLIMITED = Event.info("probe_unlimited");
 

@@ -135,7 +135,7 @@ final class TlsConnection implements Connection {
             int before = from.remaining();
             wrap(from, ByteBuffer.allocate(engine().getSession().getPacketBufferSize()));
             if (from.remaining() == before) {
-                throw new SSLException("the engine takes no data");
+                throw new SSLException("cannot send the health check's request: Java's TLS engine accepts no data");
             }
         }
         return !unsent.hasRemaining() && !from.hasRemaining();

@@ -116,7 +116,7 @@ final class TlsContexts {
             context.getClientSessionContext().setSessionTimeout(SESSION_SECONDS);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("no TLS on this machine", e);
+            throw new IllegalStateException("the Java runtime cannot create a TLS context for health checks", e);
         }
     }
 

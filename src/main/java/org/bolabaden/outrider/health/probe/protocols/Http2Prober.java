@@ -83,7 +83,7 @@ final class Http2Prober implements Prober {
         try {
             channel.register();
         } catch (Exception impossible) {
-            throw new IllegalStateException("a channel that is no connection", impossible);
+            throw new IllegalStateException("cannot set up the HTTP/2 codec for a health check", impossible);
         }
         ChannelHandlerContext context = channel.pipeline().context(frames);
         stream = frames.connection().local().incrementAndGetNextStreamId();
@@ -96,7 +96,7 @@ final class Http2Prober implements Prober {
         }
         channel.flush();
         if (asked.cause() != null) {
-            throw new IllegalStateException("a request that cannot be written", asked.cause());
+            throw new IllegalStateException("cannot encode the health check's HTTP/2 request", asked.cause());
         }
         return new NextStep.Say(unsent());
     }

@@ -83,7 +83,7 @@ public final class TcpInfoReader {
     private static List<TcpActivity> matching(BiPredicate<Integer, InetSocketAddress> wanted, Set<Long> leftOut)
             throws IOException {
         SystemCalls calls = SystemCalls.ofThisMachine()
-                .orElseThrow(() -> new IOException("connections can be read only on Linux for x86-64"));
+                .orElseThrow(() -> new IOException("TCP connection statistics are available only on x86-64 Linux"));
         try {
             return new TcpInfoReader(calls, wanted, leftOut).read();
         } finally {
