@@ -77,7 +77,7 @@ final class ActivePassiveRule {
         return server.overruled(
                 ServerRule.TURN,
                 Admin.READY,
-                "serves all clients: one copy at a time, and it is the first available",
+                "serves all clients: only one copy may be active, and this is the first available",
                 server.admin() == Admin.READY ? server.handling() : ServerApplyOptions.PLAIN);
     }
 

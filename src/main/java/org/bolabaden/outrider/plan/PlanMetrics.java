@@ -102,7 +102,8 @@ public record PlanMetrics(
                 one -> one.in(out).is(one.served().weights(one.server()).now()));
         out.gauge(
                 "outrider_backend_state",
-                "1 for the backend's administrative state; held means kept down for flapping, and absent"
+                "1 while the backend is in the state that the label names; held means kept down for flapping,"
+                        + " and absent means"
                         + " that its node has no container for it.");
         for (OneBackend one : backends) {
             one.in(out).label("state", one.server().admin().word()).is(1);

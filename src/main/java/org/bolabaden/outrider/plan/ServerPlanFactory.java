@@ -38,7 +38,8 @@ record ServerPlanFactory(ServerRuleInput server, ServerRule rule) {
             return ready("down, and stays in service: no other backend can serve, and Outrider's health check has"
                     + " never passed, so the check may be wrong; " + server.evidence());
         }
-        String why = server.pool().heldServe() ? "serves because no other backend" : "stands by because no other peer";
+        String why = server.pool().heldServe() ? "serves because no other backend"
+                : "kept as a backup because no other remote backend";
         return ready((server.isEjected() ? "ejected, " : "flapping, ") + why + " is up: " + server.evidence());
     }
 

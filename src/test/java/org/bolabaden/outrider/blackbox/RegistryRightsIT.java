@@ -95,7 +95,7 @@ class RegistryRightsIT {
         sidecar.awaitStatus("here:" + alone.port(), "down");
         sidecar.awaitStatus("sly:" + alone.port(), "down");
         assertThat(sidecar.backend("sly:" + alone.port()).toString())
-                .contains("its name leads to this node's own loopback");
+                .contains("its name resolves to this node's own loopback");
         await().atMost(Sidecar.PATIENCE)
                 .untilAsserted(() -> assertThat(traefik)
                         .exists()

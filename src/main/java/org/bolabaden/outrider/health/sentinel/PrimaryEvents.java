@@ -44,7 +44,8 @@ public final class PrimaryEvents {
             after.contested()
                     .ifPresent(why -> events.add(Event.warn("primary_contested")
                             .service(service)
-                            .reason(why + "; Outrider does" + " not switch the primary until only one does")));
+                            .reason(why + "; Outrider does" + " not switch the primary until only one"
+                                    + " backend reports that role")));
         }
         return events;
     }

@@ -106,7 +106,8 @@ public final class PrimaryTrackingStage implements Stage, FaultCauseProvider {
         this.file = PrimaryStateFile.in(stateDirectory);
         this.events = events;
         this.clock = clock;
-        this.stateWriter = new MonitoredStateWriter(events, "a restart now would forget the current primaries");
+        this.stateWriter = new MonitoredStateWriter(events, "if Outrider restarted now,"
+                + " it would forget the current primaries");
         this.written = read();
         this.tracker = new PrimaryTracker(written);
         this.metrics = new SentinelMetrics(connector::sentinels, () -> inForce);

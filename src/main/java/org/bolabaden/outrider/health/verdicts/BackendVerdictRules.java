@@ -23,8 +23,8 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 record BackendVerdictRules(
         BackendHealth before, State next, FlapPenalty flap, ProbeResult result, BackendHealth.Rules rules) {
     private static final String FORBIDDEN =
-            "its name leads to this node's own loopback, which services.yaml may not use here:"
-                    + " give the node an address under 'nodes:', or set 'use_loopback: true' under"
+            "its name resolves to this node's own loopback, which services.yaml may not use here:"
+                    + " give the node an address under 'nodes:' in services.yaml, or set 'use_loopback: true' under"
                     + " registry_may in watcher.yaml";
 
     private static final Map<FailureReason, String> ABSENCES = Map.of(

@@ -158,7 +158,7 @@ final class BusyBackendDetector {
                     result,
                     now,
                     DecidingRule.BUSY,
-                    "busy: its checks time out, but it still answers");
+                    "busy: its checks time out, but it still answers clients or a check with a longer timeout");
         }
         return excuse(backend, !spared && peers.contains(Pace.SLOW), earlier.first(), now)
                 .filter(_ -> serves && isLate(result))

@@ -88,7 +88,7 @@ final class NodeIsolationDetector {
     void retain(Set<BackendId> listed, Instant now) {
         if (unheard.retainAll(listed) && unheard.isEmpty()) {
             link = new NodeConnectivityState.Working();
-            end(now, "services.yaml lists none of the silent backends any more");
+            end(now, "the unreachable backends were removed from services.yaml");
         }
     }
 
@@ -116,7 +116,8 @@ final class NodeIsolationDetector {
                     + " health_checks.isolation.witnesses to detect a network partition";
         }
         String asked =
-                witnesses.isEmpty() ? "and there are no witnesses to ask" : "nor any witness (" + list(witnesses) + ")";
+                witnesses.isEmpty() ? "and there are no further hosts to probe (health_checks.isolation.witnesses)"
+                        : "nor any witness (" + list(witnesses) + ")";
         return "no other host answers (" + list(hosts) + "), " + asked
                 + ": this node seems to be isolated; all remote backends keep their state";
     }

@@ -35,7 +35,7 @@ public class OpenApiResource {
 
     private static Response document(String format) {
         try (InputStream in = OpenApiResource.class.getResourceAsStream("/openapi/openapi." + format)) {
-            byte[] content = Objects.requireNonNull(in, "the build has made no openapi." + format)
+            byte[] content = Objects.requireNonNull(in, "this build lacks the file openapi." + format)
                     .readAllBytes();
             return Response.ok(content, "application/" + format + ";charset=UTF-8")
                     .build();

@@ -74,7 +74,7 @@ public class PageResource {
     }
 
     private StatusPageAssets.PageFile named(String name) {
-        return files.of(name).orElseThrow(() -> new NotFoundException("the page has no " + name));
+        return files.of(name).orElseThrow(() -> new NotFoundException("the status page has no file named " + name));
     }
 
     private Response file(StatusPageAssets.PageFile file, Request request) {

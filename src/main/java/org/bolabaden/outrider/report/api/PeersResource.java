@@ -76,11 +76,11 @@ public class PeersResource {
             responseCode = "200",
             description = "The report",
             content = @Content(schema = @Schema(implementation = NodeReportJson.class)))
-    @APIResponse(responseCode = "304", description = "The report has the tag in If-None-Match")
+    @APIResponse(responseCode = "304", description = "Not modified, as the report's ETag matches If-None-Match")
     @APIResponse(responseCode = "404", description = "This node cannot reach the requested node")
     @APIResponse(
             responseCode = "503",
-            description = "This node has lost its state, and has not read its containers yet")
+            description = "This node has lost its saved state, and has not listed its containers yet; retry later")
     public Response local(
             @Context HttpServerRequest request, @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String known) {
         PeerAuthentication.Visitor visitor = authentication.admit(request);
@@ -90,7 +90,7 @@ public class PeersResource {
         }
         if (stages.discovery().view().lacksOwnContainers()) {
             throw new ServiceUnavailableException(
-                    "this sidecar has lost its state, and has not read its containers yet");
+                    "this sidecar has lost its saved state, and has not listed its containers yet; retry later");
         }
         NodeReport own = stages.report();
         visitor.requireMeans(own.node());

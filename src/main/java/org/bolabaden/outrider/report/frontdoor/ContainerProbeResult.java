@@ -30,7 +30,8 @@ public record ContainerProbeResult(Outcome outcome, String words) {
                 .min(Comparator.comparing(ContainerProbeResult::outcome))
                 .orElse(new ContainerProbeResult(
                         Outcome.UNKNOWN,
-                        "Traefik on this node has no container of this service that Outrider may probe"));
+                        "no probe was sent: this node's Traefik lists no container of this service,"
+                                + " or none that Outrider is allowed to probe"));
     }
 
     private static ContainerProbeResult of(Question question, SiteProbe visit, SiteProbeResult answer) {

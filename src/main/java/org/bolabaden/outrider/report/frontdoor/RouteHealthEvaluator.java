@@ -141,7 +141,8 @@ record RouteHealthEvaluator(
                         .with(
                                 lost ? Result.FAILED : Result.UNVERIFIED,
                                 RequestPathStep.ROUTER,
-                                seen + ", but HAProxy counts no served request at the service's backend",
+                                seen + ", but HAProxy's statistics show no request served by the service's backend,"
+                                        + " so the response may have come from elsewhere",
                                 lost ? SiteProbeAdvice.ofFailure(way) : SiteProbeAdvice.toVerify(way, last.answer()));
     }
 

@@ -211,7 +211,7 @@ class SharedCertificatesIT {
 
         assertThat(outputs.get("alder certificates"))
                 .contains("imported by cedar", "stored on alder, birch, cedar", "cut.key is not imported");
-        assertThat(outputs.get("alder certificates --renew " + SHOP)).contains("renew it there");
+        assertThat(outputs.get("alder certificates --renew " + SHOP)).contains("renew it on that node");
         assertThat(outputs.get("birch render --dry-run --diff")).doesNotContain("cannot");
         assertThat(new KeySearch(List.of(decoy)).in(outputs))
                 .contains("alder log", "alder certificates", "alder /api/v1/certificates");

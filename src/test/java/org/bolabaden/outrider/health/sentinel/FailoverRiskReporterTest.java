@@ -80,7 +80,7 @@ class FailoverRiskReporterTest {
             awaitCauses(following, "Sentinels report the replica at " + replica.endpoint() + " as down");
             replica.ask("ACL", "SETUSER", "default", "+ping");
             replica.freeze();
-            awaitCauses(following, replica.endpoint() + " is down: Sentinel reports it as down at");
+            awaitCauses(following, replica.endpoint() + " is down: these Sentinels report it as down:");
 
             replica.thaw();
             awaitCauses(following);

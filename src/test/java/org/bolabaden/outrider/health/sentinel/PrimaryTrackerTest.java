@@ -336,7 +336,8 @@ class PrimaryTrackerTest {
     }
 
     private static Primary offeredByHand(Endpoint backend, Instant since) {
-        return new Primary.Offered(id(backend), since, Optional.empty(), "named by hand in services.yaml");
+        return new Primary.Offered(id(backend), since, Optional.empty(), "set as the fixed primary in services.yaml,"
+                + " so Outrider does not fail over to another backend");
     }
 
     private boolean matters(SentinelUpdate signal) {

@@ -277,7 +277,7 @@ class IsolationGuardTest {
         network.board.replace(List.of(peer("other", "127.0.0.1", 80)));
 
         assertThat(network.board.isolation()).isEmpty();
-        assertThat(network.events).last().asString().contains("services.yaml lists none of the silent backends");
+        assertThat(network.events).last().asString().contains("unreachable backends were removed from services.yaml");
     }
 
     @Test

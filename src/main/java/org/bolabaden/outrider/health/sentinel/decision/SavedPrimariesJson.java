@@ -113,7 +113,7 @@ record SavedPrimariesJson(@JsonSetter(nulls = Nulls.FAIL) Map<String, OfService>
     record PastStep(String step, Instant at, String detail) {
         Failover.Step toStep() {
             Failover.Kind kind = LowerCaseEnum.of(Failover.Kind.values(), step)
-                    .orElseThrow(() -> new IllegalArgumentException("no step of a failover: '" + step + "'"));
+                    .orElseThrow(() -> new IllegalArgumentException("unknown failover step: '" + step + "'"));
             return new Failover.Step(kind, at, detail);
         }
     }

@@ -13,6 +13,7 @@ public record StaticPrimaryDetector(TrackedMaster followed, BackendId backend, I
         implements PrimaryDetector {
     @Override
     public Primary primary() {
-        return new Primary.Offered(backend, since, Optional.empty(), "named by hand in services.yaml");
+        return new Primary.Offered(backend, since, Optional.empty(), "set as the fixed primary in services.yaml,"
+                + " so Outrider does not fail over to another backend");
     }
 }

@@ -90,7 +90,7 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
                         "the Redis at " + at + " is down",
                         (by.isEmpty()
                                         ? "it does not replicate " + primary
-                                        : "Sentinel reports it as down at " + FailoverRisk.list(by))
+                                        : "these Sentinels report it as down: " + FailoverRisk.list(by))
                                 + server.reason()
                                         .map(why -> "; this node's check: " + why)
                                         .orElse(""),

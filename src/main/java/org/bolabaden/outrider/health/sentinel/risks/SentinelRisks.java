@@ -82,7 +82,8 @@ final class SentinelRisks {
 
     private String remedy(ConnectionStatus sentinel) {
         if (sentinel.up()) {
-            return "Give 'sentinel monitor' at " + sentinel.address() + " and 'master' in services.yaml the same name.";
+            return "Use the same master name in the 'sentinel monitor' line of the Sentinel at " + sentinel.address()
+                    + " and for 'master' in services.yaml.";
         }
         return sentinel.reason().filter(ConnectionError::isRefusedLogin).isPresent()
                 ? "Give the Sentinel at " + sentinel.address()

@@ -70,7 +70,7 @@ record SentinelVotingRisks(
                 "the Sentinel at " + by + " does not reach the Sentinel at " + other,
                 other + " answers this node, so a firewall is between the two, or their passwords differ",
                 "Open " + other + " to " + by.host()
-                        + ", and give all Sentinels the same requirepass and sentinel-pass.");
+                        + " in the firewall, and give all Sentinels the same requirepass and sentinel-pass.");
     }
 
     private static FailoverRisk misannounced(Endpoint other, Endpoint by, Endpoint announced) {

@@ -73,8 +73,8 @@ record StalledFailoverDiagnosis(FailoverReadiness known) {
                 : Optional.of(
                         new Obstacle(
                                 "Sentinels are in TILT mode",
-                                "a pause or a jump of the clock has caused TILT at " + FailoverRisk.list(tilted)
-                                        + ", where no primary is marked as down meanwhile",
+                                "a process pause or a clock jump has caused TILT at " + FailoverRisk.list(tilted)
+                                        + "; a Sentinel in TILT mode does not mark a primary as down",
                                 "TILT ends 30 s after the last pause. If it lasts, look at the load, the disk, the name server and the clock there."));
     }
 
@@ -113,7 +113,7 @@ record StalledFailoverDiagnosis(FailoverReadiness known) {
         return known.sentinelsThat(one -> one.lacksPrimary() && !one.callsPrimaryDown()).stream()
                 .findFirst()
                 .map(at -> new Obstacle(
-                        "the Sentinels are still waiting",
+                        "the Sentinels are still waiting to mark the primary as down",
                         "down-after-milliseconds is " + saidBy(at).timers().downAfterMillis() + " at " + at,
                         "To fail over sooner, send 'SENTINEL SET "
                                 + known.followed().master() + " down-after-milliseconds 2000' to each Sentinel."));

@@ -134,7 +134,7 @@ public final class PrimarySwitchover {
                         + " might promote it: wait until it has caught up, or stop it; a forced drain moves"
                         + " the primary anyway");
             }
-            warn(why + ", and the move is forced");
+            warn(why + "; the primary is switched anyway, because the drain was forced");
         }
     }
 

@@ -109,7 +109,7 @@ final class ProxiedRequestDetector {
             return Optional.of("it has the header " + header.get());
         }
         if (hosts.stream().anyMatch(host -> !typed.contains(host.toLowerCase(Locale.ROOT)))) {
-            return Optional.of("it was sent to another name or port than this sidecar's own on 127.0.0.1");
+            return Optional.of("its Host header is not this sidecar's own loopback address and port");
         }
         return old ? Optional.of("it is HTTP/1.0") : Optional.empty();
     }

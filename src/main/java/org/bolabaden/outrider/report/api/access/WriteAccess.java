@@ -69,7 +69,7 @@ public class WriteAccess {
         String origin = request.getHeader("Origin");
         if (origin != null && !SameOriginCheck.is(origin, request.scheme(), request.getHeader("Host"))) {
             throw new ForbiddenException(
-                    "without a token a web page may change something only if it is the sidecar's own,"
+                    "without a token a browser may make changes only from the sidecar's own status page,"
                             + " opened on this machine as 127.0.0.1 or localhost: set api.token_file");
         }
     }

@@ -87,8 +87,9 @@ final class ContainerAccessFactory {
         String list = Stream.concat(bound.written().stream(), Stream.of(docker.getHostAddress()))
                 .collect(Collectors.joining("\", \"", "[\"", "\"]"));
         return new ContainerAccess.Fault(
-                "HAProxy does not listen at Docker's address " + docker.getHostAddress(),
-                "Write tcp_bind: " + list + " below haproxy: in this node's watcher.yaml.");
+                "HAProxy does not listen at Docker's address " + docker.getHostAddress()
+                        + " (docker0), so containers cannot reach the service through host-gateway",
+                "Set 'tcp_bind: " + list + "' in the 'haproxy:' section of this node's watcher.yaml.");
     }
 
     /** Docker gives the name {@code host-gateway} the address of its default bridge. */

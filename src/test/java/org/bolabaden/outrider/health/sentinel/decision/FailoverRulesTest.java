@@ -384,6 +384,6 @@ class FailoverRulesTest {
                         "a sentinel names a primary at epoch 2, later than the majority's 1"));
         assertThat(offeredAt(7).all(OLD, 6).follower().ruling())
                 .isEqualTo(new FailoverDecision.Keep("3 of 3 sentinels name node1:6379 at epoch 6, but no failover"
-                        + " chose it, and it does not have the role master"));
+                        + " promoted that server, and it does not have the role master"));
     }
 }
