@@ -59,7 +59,7 @@ final class HaproxyHealthFeedback implements Stage, TrafficListener {
             adopt(ActualState.read(new RuntimeSocket(socket, DEADLINE)));
         } catch (IOException notThere) {
             // The stage that applies plans to HAProxy reports its absence, and reads its state once it runs.
-            LOG.debug("HAProxy does not answer at the start", notThere);
+            LOG.debug("HAProxy does not answer while Outrider starts; its state is read later", notThere);
         }
     }
 

@@ -75,7 +75,7 @@ class EventsIT {
 
         await().atMost(Sidecar.PATIENCE).until(() -> !told("events_suppressed").isEmpty());
         assertThat(told("events_suppressed").getFirst().path("reason").asText())
-                .matches("suppressed [0-9]+ of backend_(up|down) by the event rate limit; the last: .*");
+                .matches("suppressed [0-9]+ backend_(up|down) event[(]s[)] over the rate limit; the last one: .*");
         assertThat(told("backend_down")).hasSizeBetween(10, 20);
         Schema schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
                 .getSchema(Artefact.run("schema", "event").out());

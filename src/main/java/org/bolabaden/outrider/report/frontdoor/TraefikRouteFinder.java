@@ -273,7 +273,7 @@ final class TraefikRouteFinder {
                         .asking(SiteProbe.connection(server))
                         .with(Trait.DIRECT, true)
                         .passing(PrintableText.line(
-                                "That is the server of the TCP router " + router.shortName(), LONGEST)));
+                                "The probed address is the server of the TCP router " + router.shortName(), LONGEST)));
     }
 
     private static Optional<Endpoint> address(String server) {

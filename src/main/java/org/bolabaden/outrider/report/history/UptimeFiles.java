@@ -134,7 +134,7 @@ final class UptimeFiles {
                                 .toArray());
             }
         } catch (IOException | NumberFormatException broken) {
-            damaged.accept(file + " cannot be read to its end; uptime is counted without it");
+            damaged.accept(file + " cannot be read to its end; uptime is counted without the unreadable part");
         }
     }
 }

@@ -66,7 +66,8 @@ final class ConfigurationFaultCollector {
                 CauseKind.UNREAD,
                 IgnoredServicesFileWarning.of(stages.settings()),
                 "an edit of services.yaml is ignored",
-                "Move the file as shown, or delete it. bootstrap.sh then recreates the symlink.");
+                "Apply the edit with that 'mv' command, or delete the ignored file."
+                        + " Then run bootstrap.sh to recreate the symlink.");
         stages.records()
                 .status()
                 .ifPresent(status -> found.add(status, stages.settings().dns()));
@@ -82,7 +83,8 @@ final class ConfigurationFaultCollector {
                     CauseKind.LISTEN,
                     ApiListenAddressWarning.of(stages.settings(), stages.services()),
                     "the other nodes cannot reach this node's Outrider",
-                    "Set api.listen in watcher.yaml, and restart Outrider.");
+                    "Set api.listen in watcher.yaml to this node's private address and port,"
+                            + " and restart Outrider.");
         }
         found.add(stages.discovery().view().status());
         found.add(
@@ -157,18 +159,18 @@ final class ConfigurationFaultCollector {
                         .findFirst(),
                 discovery.unserved().isEmpty()
                         ? "other nodes' containers do not see the client's address"
-                        : "this node does not serve all names of the other nodes",
+                        : "this node does not serve all sites of the other nodes",
                 "'outrider discovered' shows how requests are forwarded to each node, and the host names that"
                         + " are not served here.");
         add(
                 CauseKind.EDGE,
                 discovery.refused().stream().findFirst(),
                 "a node announces a Traefik URL that is not at its own address",
-                "Correct discovery.edge on that node.");
+                "In that node's watcher.yaml, set discovery.edge to a URL with its own address.");
         add(
                 CauseKind.SHARED,
                 discovery.excused().stream().reduce((one, other) -> one + "; " + other),
-                "a host name shared between nodes may admit unauthorised clients through another node",
+                "clients may bypass a site's IP restrictions by connecting through another node",
                 "Forward between the nodes with the PROXY protocol, or list the middleware in discovery.harmless if"
                         + " it ignores the client's address. 'outrider lint' shows how.");
     }

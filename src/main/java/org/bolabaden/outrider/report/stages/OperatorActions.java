@@ -80,7 +80,7 @@ public record OperatorActions(QueryableStages stages, Consumer<Boolean> taking) 
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException late) {
             // The output stage reports its own faults; the caller only gets the outputs' statuses.
-            LOG.debug("a reload was answered before it had ended", late);
+            LOG.debug("the reload failed or timed out; replying with the current state of the proxy files", late);
         }
         return stages.outputs().statuses();
     }

@@ -100,7 +100,7 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
                 new RequestPathStepFault(
                         RequestPathStep.CONTAINER,
                         "other_address",
-                        "a port that is published at another address",
+                        "a port that is published at an address that the nodes do not use",
                         container.place() + " on " + backend.node() + " publishes its port at "
                                 + ports.getFirst().address() + ", but the nodes connect to " + wanted,
                         "Write " + ComposePortsLine.of(wanted, ports.getFirst().inside())

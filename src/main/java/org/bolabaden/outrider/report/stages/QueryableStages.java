@@ -217,7 +217,7 @@ public record QueryableStages(
             return haproxy.isPresent() ? haproxy.get().busy(drained()) : Map.of();
         } catch (IOException silent) {
             // Only a debug line: the stage that applies plans to HAProxy already reports that it does not answer.
-            LOG.debug("HAProxy did not say how busy it is", silent);
+            LOG.debug("cannot read the drained servers' session counts from HAProxy", silent);
             return Map.of();
         }
     }

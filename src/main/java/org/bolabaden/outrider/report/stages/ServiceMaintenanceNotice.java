@@ -23,7 +23,8 @@ public record ServiceMaintenanceNotice(QueryableStages stages, Service service) 
                         .or(() -> service.backends().stream()
                                 .filter(backend -> !backend.local())
                                 .findFirst()
-                                .map(backend -> "'outrider drains' on " + backend.node() + " prints the command")))
+                                .map(backend -> "'outrider drains' on " + backend.node() + " prints"
+                                        + " a curl command that bypasses the maintenance page")))
                 .orElseGet(() -> service.backends().stream()
                         .findFirst()
                         .map(backend -> curl(host(), backend.tls(), backend.address(), "/")));

@@ -58,7 +58,7 @@ public record TracedRequestTarget(
                 passed.service(),
                 chosen.map(Map.Entry::getKey),
                 chosen.filter(copy -> copy.getValue().serves()).isPresent(),
-                chosen.map(copy -> copy.getValue().why()).orElse("no node has a copy"),
+                chosen.map(copy -> copy.getValue().why()).orElse("no node has a container for this site"),
                 Optional.empty());
     }
 

@@ -148,7 +148,7 @@ public final class AtomicFile {
     }
 
     private static Path directory(Path file) {
-        return Objects.requireNonNull(file.getParent(), "a regular file is in a directory");
+        return Objects.requireNonNull(file.getParent(), "the file to write has no parent directory");
     }
 
     /** Follows symbolic links to the regular file that is really written. */

@@ -16,7 +16,8 @@ public final class ProxyConfigQuoting {
                 // A single quote is written by closing the quotes, escaping it, and opening them again.
                 quoted.append("'\\''");
             } else if (c < ' ' || c == 0x7f) {
-                throw new IllegalArgumentException("a control character is not allowed in haproxy.cfg");
+                throw new IllegalArgumentException("a value inserted into haproxy.cfg contains a control character,"
+                        + " such as a line break or a tab; remove it from the value");
             } else {
                 quoted.append(c);
             }
@@ -37,7 +38,8 @@ public final class ProxyConfigQuoting {
             } else if (c >= ' ' && c <= '~' && c != '{' && c != '}') {
                 quoted.append((char) c);
             } else if (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE) {
-                throw new IllegalArgumentException("an unpaired Unicode surrogate is not allowed in a YAML file");
+                throw new IllegalArgumentException("a value inserted into a YAML file contains an invalid character"
+                        + " (an unpaired Unicode surrogate); remove it from the value");
             } else {
                 quoted.append(c > 0xffff ? "\\U%08x".formatted(c) : "\\u%04x".formatted(c));
             }

@@ -55,7 +55,7 @@ public final class EventJson {
             }
             out.writeEndObject();
         } catch (IOException impossible) {
-            throw new UncheckedIOException("a StringWriter does not fail", impossible);
+            throw new UncheckedIOException("cannot encode an event as JSON", impossible);
         }
         return text.toString();
     }

@@ -91,7 +91,7 @@ final class EventRateLimit {
 
         Event told() {
             Event summary = Event.warn("events_suppressed")
-                    .reason("suppressed " + count + " of " + last.name() + " by the event rate limit; the last"
+                    .reason("suppressed " + count + " " + last.name() + " event(s) over the rate limit; the last one"
                             + last.reason().map(reason -> ": " + reason).orElse(" had no reason"));
             return new Event(
                     summary.level(),

@@ -15,7 +15,7 @@ public final class EventSchema {
         try (InputStream in = EventSchema.class.getResourceAsStream("/schema/event.json")) {
             return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {
-            throw new UncheckedIOException("the schema cannot be read", unreadable);
+            throw new UncheckedIOException("the built-in JSON schema of events cannot be read", unreadable);
         }
     }
 }

@@ -37,7 +37,7 @@ public final class RegularFileReader {
             Path written = file.toAbsolutePath().normalize();
             Path real = file.toRealPath();
             return OF_THE_KERNEL.stream().anyMatch(place -> written.startsWith(place) || real.startsWith(place))
-                    ? Optional.of("is in /proc, expected a file")
+                    ? Optional.of("is in /proc, /sys or /dev/fd, expected a file outside these kernel directories")
                     : Optional.empty();
         } catch (IOException notThere) {
             return Optional.empty();

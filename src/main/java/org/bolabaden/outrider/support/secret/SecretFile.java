@@ -79,7 +79,7 @@ public final class SecretFile {
         } catch (NoSuchFileException missing) {
             throw new IOException(ConfigExcerptRedactor.missing(file) + ": no such file", missing);
         } catch (AccessDeniedException denied) {
-            throw new IOException(file + ": may not be read by this user", denied);
+            throw new IOException(file + ": is not readable by the user running Outrider", denied);
         }
     }
 

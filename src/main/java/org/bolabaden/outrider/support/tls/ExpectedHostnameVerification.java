@@ -74,7 +74,7 @@ public final class ExpectedHostnameVerification extends SSLEngineOptions {
 
         @Override
         public SSLEngine newEngine(ByteBufAllocator buffers) {
-            throw new UnsupportedOperationException("a peer without an address");
+            throw new UnsupportedOperationException("a TLS connection needs the server's host and port");
         }
 
         @Override

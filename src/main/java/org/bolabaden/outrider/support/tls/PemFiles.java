@@ -81,7 +81,7 @@ public final class PemFiles {
         private static String describe(Exception cause) {
             return switch (cause) {
                 case NoSuchFileException missing -> "no such file";
-                case AccessDeniedException denied -> "may not be read by this user";
+                case AccessDeniedException denied -> "is not readable by the user running Outrider";
                 case RegularFileReader.UnfitException unfit -> String.valueOf(unfit.getMessage());
                 case UnusablePemException ours -> String.valueOf(ours.getMessage());
                 // The cause's message is left out, because it may quote the file's content.

@@ -142,6 +142,6 @@ public final class ReloadingTlsFiles {
                 return trust;
             }
         }
-        throw new IllegalStateException("no TLS on this machine");
+        throw new IllegalStateException("the Java runtime provides no X.509 trust manager for TLS");
     }
 }

@@ -81,7 +81,7 @@ public final class SystemTrustManager extends X509ExtendedTrustManager {
             context.init(null, managers(caFile), null);
             return context;
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("no TLS on this machine", impossible);
+            throw new IllegalStateException("the Java runtime cannot initialise TLS", impossible);
         }
     }
 
@@ -187,7 +187,7 @@ public final class SystemTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        throw new CertificateException("the host's CAs identify no client");
+        throw new CertificateException("the host's CAs are trusted only for server certificates, not for clients");
     }
 
     @Override

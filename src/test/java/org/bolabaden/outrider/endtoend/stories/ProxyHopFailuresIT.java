@@ -86,7 +86,7 @@ class ProxyHopFailuresIT {
         other.haproxy().kill();
 
         assertThat(Reports.awaitOutput(other, "status", "HAProxy does not answer at 127.0.0.1:9444"))
-                .contains("this node does not serve all names of the other nodes");
+                .contains("this node does not serve all sites of the other nodes");
         assertServedByHeaders();
         other.haproxy().start();
         Reports.awaitVisitorsAddress(fleet, other, OPEN);

@@ -136,7 +136,7 @@ class EventLogTest {
         assertThat(text.lines().filter(line -> line.contains("events_suppressed")))
                 .singleElement()
                 .asString()
-                .contains("\"level\":\"warn\"", "\"backend\":\"node2:6379\"", "suppressed 15 of backend_down");
+                .contains("\"level\":\"warn\"", "\"backend\":\"node2:6379\"", "suppressed 15 backend_down");
         assertThat(heard).last().isEqualTo("events_suppressed");
         assertThat(meters.lines())
                 .contains("outrider_events_total{event=\"backend_down\",level=\"warn\",} 10.0")
@@ -154,7 +154,7 @@ class EventLogTest {
             }
             now.set(now.get().plus(Duration.ofMinutes(1)));
 
-            await().until(() -> written.toString(StandardCharsets.UTF_8).contains("suppressed 2 of backend_down"));
+            await().until(() -> written.toString(StandardCharsets.UTF_8).contains("suppressed 2 backend_down"));
         }
     }
 

@@ -77,8 +77,8 @@ class EventRateLimitTest {
                 .extracting(Event::reason)
                 .extracting(reason -> reason.orElseThrow())
                 .containsExactlyInAnyOrder(
-                        "suppressed 900 of registry_loaded by the event rate limit; the last had no reason",
-                        "suppressed 900 of broken by the event rate limit; the last had no reason");
+                        "suppressed 900 registry_loaded event(s) over the rate limit; the last one had no reason",
+                        "suppressed 900 broken event(s) over the rate limit; the last one had no reason");
     }
 
     @Test
@@ -92,7 +92,7 @@ class EventRateLimitTest {
                         .service("site")
                         .backend("a:80")
                         .change("up", "down")
-                        .reason("suppressed 22 of backend_down by the event rate limit; the last: refused"));
+                        .reason("suppressed 22 backend_down event(s) over the rate limit; the last one: refused"));
         assertThat(suppression.due(now)).isEmpty();
         assertThat(EventRateLimit.TOLD_AFTER).isLessThan(Duration.ofMinutes(1));
     }
@@ -105,7 +105,7 @@ class EventRateLimitTest {
         assertThat(suppression.rest())
                 .extracting(Event::reason)
                 .extracting(reason -> reason.orElseThrow())
-                .containsExactly("suppressed 1 of backend_down by the event rate limit; the last: refused");
+                .containsExactly("suppressed 1 backend_down event(s) over the rate limit; the last one: refused");
     }
 
     @Test

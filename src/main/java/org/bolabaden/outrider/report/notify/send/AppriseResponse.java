@@ -18,7 +18,8 @@ final class AppriseResponse {
 
     static DeliveryOutcome judge(DeliveryOutcome http) {
         if (http.equals(new DeliveryOutcome.Delivered("HTTP 204"))) {
-            return DeliveryOutcome.Failed.refused("Apprise has no URLs under this key: add them there, or correct url");
+            return DeliveryOutcome.Failed.refused("Apprise has no URLs under the configuration key"
+                    + " in this receiver's URL: add them in Apprise, or correct the receiver's 'url' in watcher.yaml");
         }
         return http.words().startsWith("HTTP 424") && SENT.matcher(http.words()).find()
                 ? new DeliveryOutcome.PartlyDelivered(
