@@ -130,7 +130,7 @@ class PeerDisagreementsTest {
         look(one(ALL_UP), two(ALL_UP), Duration.ofSeconds(1));
 
         assertThat(told()).containsExactly("registry_skew", "registry_in_step");
-        assertThat(events.getFirst().reason().orElseThrow()).contains("abc", "node2 version def");
+        assertThat(events.getFirst().reason().orElseThrow()).contains("abc", "node2 has used version def");
     }
 
     @Test
@@ -202,7 +202,7 @@ class PeerDisagreementsTest {
         assertThat(step.next().open()).isEmpty();
         assertThat(step.events()).singleElement().satisfies(event -> {
             assertThat(event.name()).isEqualTo("peers_agree");
-            assertThat(event.reason().orElseThrow()).startsWith("node2 and this node see the backends on node3 alike");
+            assertThat(event.reason().orElseThrow()).startsWith("node2 and this node no longer report different health for the backends on node3");
             assertThat(event.duration()).contains(Duration.ofSeconds(30));
         });
     }

@@ -114,7 +114,7 @@ class DynamicConfigurationCheckTest {
                     .append("a]\n");
         }
 
-        assertThat(problems(bomb.toString())).singleElement().asString().contains("multiply");
+        assertThat(problems(bomb.toString())).singleElement().asString().contains("a YAML alias counts as all the values");
     }
 
     @Test

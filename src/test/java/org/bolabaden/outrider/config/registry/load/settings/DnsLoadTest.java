@@ -96,7 +96,7 @@ class DnsLoadTest {
         assertThat(advice(watcher, two)).singleElement().asString().startsWith("dns.withdraw_on.unhealthy_edge: ");
 
         List<String> lines = advice(watcher, three).stream()
-                .map(warning -> warning.replaceFirst(".*expected '([^']+)' below 'dns:'.*", "  $1\n"))
+                .map(warning -> warning.replaceFirst(".*add '([^']+)' below 'dns:'.*", "  $1\n"))
                 .toList();
 
         assertThat(lines).hasSize(2);

@@ -30,7 +30,7 @@ class InsecureAccessWarningsTest {
         assertThat(InsecureAccessWarnings.of(files.read().settings(), files.registry(), none))
                 .singleElement()
                 .asString()
-                .contains("peers.token_file", "can drain", "host names", "clients");
+                .contains("peers.token_file", "can drain", "host names", "their traffic");
     }
 
     @ParameterizedTest
