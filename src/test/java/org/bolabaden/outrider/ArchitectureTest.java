@@ -31,11 +31,11 @@ import org.bolabaden.outrider.fleet.routing.PreviousRoutingState;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
-import org.bolabaden.outrider.plan.ServerRule;
+import org.bolabaden.outrider.plan.ServerStateRule;
 import org.bolabaden.outrider.report.verdict.NodeState;
 import org.bolabaden.outrider.report.verdict.RequestPathTracer;
 import org.bolabaden.outrider.report.verdict.Verdict;
-import org.bolabaden.outrider.support.cause.FaultCauseProvider;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -175,7 +175,7 @@ class ArchitectureTest {
 
         assertThat(CallGraph.chains(routing, isTo(EFFECTS))).isEmpty();
         assertThat(CallGraph.chains(plan, isTo(EFFECTS))).isEmpty();
-        assertThat(CLASSES.get(ServerRule.class).getCodeUnits())
+        assertThat(CLASSES.get(ServerStateRule.class).getCodeUnits())
                 .flatMap(rules -> CallGraph.chains(rules, isTo(EFFECTS)))
                 .isEmpty();
     }
@@ -183,7 +183,7 @@ class ArchitectureTest {
     /** The plan is final. Reports may print the name of a rule, but nothing acts on it. */
     @Test
     void onlyThePlannerTellsTheRulesApart() {
-        assertThat(CLASSES.get(ServerRule.class).getFieldAccessesToSelf())
+        assertThat(CLASSES.get(ServerStateRule.class).getFieldAccessesToSelf())
                 .extracting(access -> group(access.getOriginOwner()))
                 .containsOnly("plan");
     }
@@ -192,7 +192,7 @@ class ArchitectureTest {
     void theVerdictReadsOnlyItsState() {
         JavaMethod verdict = CLASSES.get(Verdict.class).getMethod("of", NodeState.class, Set.class);
         Predicate<JavaAccess<?>> live = access -> access.getTargetOwner().isAssignableTo(Stage.class)
-                || access.getTargetOwner().isAssignableTo(FaultCauseProvider.class)
+                || access.getTargetOwner().isAssignableTo(DiagnosticsProvider.class)
                 || access.getTarget()
                         .getFullName()
                         .matches(
@@ -272,7 +272,7 @@ class ArchitectureTest {
 
         assertThat(rows.map(row -> row.split("`", -1)[1]))
                 .containsExactlyElementsOf(
-                        Stream.of(ServerRule.values()).map(ServerRule::word).toList());
+                        Stream.of(ServerStateRule.values()).map(ServerStateRule::word).toList());
     }
 
     @Nested

@@ -106,14 +106,14 @@ abstract class LibraryRules {
     void theAppliersGetPlansOnlyByTheirSubscriptions() {
         assertThat(subscribersOf("plans"))
                 .containsExactly(
-                        "sidecar.RenderPlanSubscriber",
+                        "sidecar.ProxyConfigPlanSubscriber",
                         "sidecar.HaproxyPlanSubscriber",
                         "sidecar.AuxiliaryFilesPlanSubscriber");
-        assertThat(callersOf(ROOT + "apply.haproxy.sync.RuntimeApplier", "submit"))
+        assertThat(callersOf(ROOT + "apply.haproxy.sync.HaproxyPlanApplier", "submit"))
                 .containsExactly("sidecar.HaproxyPlanSubscriber");
         assertThat(callersOf(ROOT + "apply.render.OutputStage", "submit"))
-                .containsExactly("sidecar.RenderPlanSubscriber");
-        assertThat(callersOf(ROOT + "apply.proxyfiles.AuxiliaryProxyFileWriter", "follow"))
+                .containsExactly("sidecar.ProxyConfigPlanSubscriber");
+        assertThat(callersOf(ROOT + "apply.proxyfiles.RouterAndCertificateWriter", "follow"))
                 .containsExactly("sidecar.AuxiliaryFilesPlanSubscriber");
     }
 

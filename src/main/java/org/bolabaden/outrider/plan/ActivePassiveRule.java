@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 
@@ -75,10 +75,10 @@ final class ActivePassiveRule {
 
     private static ServerPlan serving(ServerPlan server) {
         return server.overruled(
-                ServerRule.TURN,
+                ServerStateRule.TURN,
                 Admin.READY,
                 "serves all clients: only one copy may be active, and this is the first available",
-                server.admin() == Admin.READY ? server.handling() : ServerApplyOptions.PLAIN);
+                server.admin() == Admin.READY ? server.handling() : ServerStateChangeOptions.PLAIN);
     }
 
     /** Only maintenance ends a server's sessions. Requests by HTTP end by themselves. */
@@ -91,9 +91,9 @@ final class ActivePassiveRule {
                 Weight.ZERO,
                 ready ? Role.FALLBACK : server.role(),
                 server.address(),
-                ready ? ServerRule.TURN : server.rule(),
+                ready ? ServerStateRule.TURN : server.rule(),
                 ready && canServe(server) ? "healthy, " + why : server.reason(),
-                new ServerApplyOptions(
+                new ServerStateChangeOptions(
                         server.handling().order(),
                         false,
                         true,

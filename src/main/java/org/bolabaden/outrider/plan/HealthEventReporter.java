@@ -123,7 +123,7 @@ public final class HealthEventReporter implements Stage {
     }
 
     /** Reports the weights that have changed, once the plan is in force. Any thread may call it. */
-    public void weighed(Plan plan, Supplier<EffectiveBackends> proxies) {
+    public void weighed(Plan plan, Supplier<BackendsReceivingTraffic> proxies) {
         synchronized (weightEvents) {
             weightEvents.after(plan, proxies, clock.instant()).forEach(events::emit);
         }

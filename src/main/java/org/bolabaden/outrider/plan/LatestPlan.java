@@ -11,7 +11,7 @@ import org.bolabaden.outrider.support.time.Deadline;
 /** Holds the plan that went to the appliers last, and lets callers wait for one. Safe for use by several threads. */
 public final class LatestPlan {
     private final AtomicLong numbers = new AtomicLong();
-    private final ObservableValue<Optional<PlanUpdate>> latest =
+    private final ObservableValue<Optional<PlanToApply>> latest =
             new ObservableValue<>(Optional.empty(), (_, _) -> true);
 
     /** Returns a new sequence number for the next plan. Call it before reading the plan's inputs. */
@@ -25,16 +25,16 @@ public final class LatestPlan {
     }
 
     /** Returns the latest plan update, or empty if there was none yet. */
-    public Optional<PlanUpdate> get() {
+    public Optional<PlanToApply> get() {
         return latest.get();
     }
 
     /** Returns the latest plan, or {@link Plan#EMPTY} if there was none yet. */
     public Plan plan() {
-        return get().map(PlanUpdate::plan).orElse(Plan.EMPTY);
+        return get().map(PlanToApply::plan).orElse(Plan.EMPTY);
     }
 
-    public synchronized void set(PlanUpdate next) {
+    public synchronized void set(PlanToApply next) {
         latest.set(Optional.of(next));
         notifyAll();
     }
@@ -44,7 +44,7 @@ public final class LatestPlan {
      *
      * @return true if it did within the given time
      */
-    public synchronized boolean await(Predicate<PlanUpdate> fits, Duration within) throws InterruptedException {
+    public synchronized boolean await(Predicate<PlanToApply> fits, Duration within) throws InterruptedException {
         Deadline end = Deadline.after(within);
         while (get().filter(fits).isEmpty()) {
             if (end.hasPassed()) {

@@ -16,9 +16,9 @@ import org.bolabaden.outrider.config.registry.values.Weight;
  * @param weight its share; zero: it is drained
  * @param handling that of the owner's plan; plain for a node that is no owner
  */
-public record NodeForwardingWeight(Weight weight, ServerApplyOptions handling) {
+public record NodeForwardingWeight(Weight weight, ServerStateChangeOptions handling) {
     private static final NodeForwardingWeight NO_OWNER =
-            new NodeForwardingWeight(Weight.ZERO, ServerApplyOptions.PLAIN);
+            new NodeForwardingWeight(Weight.ZERO, ServerStateChangeOptions.PLAIN);
 
     /** Returns a node's weight in the HAProxy pool that forwards a route's HTTP or HTTPS requests to its owners. */
     public static NodeForwardingWeight of(NodeName node, ServicePlan plan, RouteForwardingPlan variant) {

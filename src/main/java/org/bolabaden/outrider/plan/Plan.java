@@ -25,7 +25,7 @@ public record Plan(
         long sequence,
         Map<ServiceName, ServicePlan> services,
         NodeForwardingConfig forwarding,
-        FleetPlanExtension fleet,
+        FleetRoutingPlan fleet,
         Map<ServiceName, SiteClosure> closed)
         implements BackendsInRotation {
     /** The plan before anything is known. */
@@ -40,13 +40,13 @@ public record Plan(
             long sequence,
             Map<ServiceName, ServicePlan> services,
             NodeForwardingConfig forwarding,
-            FleetPlanExtension fleet) {
+            FleetRoutingPlan fleet) {
         this(sequence, services, forwarding, fleet, Map.of());
     }
 
     /** Creates the plan of a node without discovery. */
     public Plan(long sequence, Map<ServiceName, ServicePlan> services) {
-        this(sequence, services, NodeForwardingConfig.NONE, FleetPlanExtension.NONE);
+        this(sequence, services, NodeForwardingConfig.NONE, FleetRoutingPlan.NONE);
     }
 
     @Override
@@ -66,7 +66,7 @@ public record Plan(
         return new Plan(next, full, forwarding, fleet, closed);
     }
 
-    public Plan with(FleetPlanExtension other) {
+    public Plan with(FleetRoutingPlan other) {
         return new Plan(sequence, services, forwarding, other, closed);
     }
 

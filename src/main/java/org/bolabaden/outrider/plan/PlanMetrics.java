@@ -34,12 +34,12 @@ import org.bolabaden.outrider.support.observe.MetricsWriter;
 public record PlanMetrics(
         Supplier<Plan> plan,
         Supplier<Map<BackendId, BackendHealth>> health,
-        Supplier<EffectiveBackends> proxies,
+        Supplier<BackendsReceivingTraffic> proxies,
         InstantSource clock)
         implements MetricsWriter.Source {
     /** A backend's labels, plan and health, from which its samples are made. */
     private record OneBackend(
-            LabelSet labels, ServerPlan server, EffectiveBackends.Served served, Optional<BackendHealth> known) {
+            LabelSet labels, ServerPlan server, BackendsReceivingTraffic.Served served, Optional<BackendHealth> known) {
         boolean up() {
             // A primary counts as absent among its read replicas. It is exported as up while it serves reads in their
             // place.
@@ -62,8 +62,8 @@ public record PlanMetrics(
         }
     }
 
-    private static OneService read(ServicePlan plan, Map<BackendId, BackendHealth> known, EffectiveBackends proxies) {
-        EffectiveBackends.Served served = proxies.served(plan);
+    private static OneService read(ServicePlan plan, Map<BackendId, BackendHealth> known, BackendsReceivingTraffic proxies) {
+        BackendsReceivingTraffic.Served served = proxies.served(plan);
         List<OneBackend> backends = new ArrayList<>();
         for (ServerPlan server : plan.servers()) {
             Optional<BackendHealth> found =
@@ -76,7 +76,7 @@ public record PlanMetrics(
     @Override
     public void write(MetricsWriter out) {
         Map<BackendId, BackendHealth> known = health.get();
-        EffectiveBackends now = proxies.get();
+        BackendsReceivingTraffic now = proxies.get();
         Plan shown = plan.get();
         List<OneService> services = shown.services().values().stream()
                 .map(service -> read(service, known, now))

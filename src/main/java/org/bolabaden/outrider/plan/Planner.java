@@ -27,7 +27,7 @@ import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 
 /**
  * Decides every server's desired state from the registry and the backends' health. {@link #plan} is pure: the same
- * input gives the same plan. The {@link ServerRule}s decide each service.
+ * input gives the same plan. The {@link ServerStateRule}s decide each service.
  */
 public final class Planner {
     private final Sources known;
@@ -61,14 +61,14 @@ public final class Planner {
      *
      * @param fleet returns that rest under the drains in force
      */
-    public record Routed(Configuration running, Function<Drains, FleetPlanExtension> fleet) {}
+    public record Routed(Configuration running, Function<Drains, FleetRoutingPlan> fleet) {}
 
     /**
      * A plan, and when another could be due although nothing happens.
      *
      * @param again empty: never
      */
-    public record Made(PlanUpdate change, Optional<Instant> again) {}
+    public record Made(PlanToApply change, Optional<Instant> again) {}
 
     public Planner(Sources known, InstantSource clock) {
         this.known = known;
@@ -114,7 +114,7 @@ public final class Planner {
                 .map(backend -> held.get(backend.id()))
                 .anyMatch(one -> one == null || one.verdict().status() == BackendVerdict.Status.UNVERIFIED);
         return new Made(
-                new PlanUpdate(
+                new PlanToApply(
                         decision.plan().with(routed.fleet().apply(drains)),
                         running,
                         undecided,
@@ -170,7 +170,7 @@ public final class Planner {
                         sequence,
                         services,
                         input.registry().forwarding(),
-                        FleetPlanExtension.NONE,
+                        FleetRoutingPlan.NONE,
                         input.drains().at(input.now()).closures()),
                 new PlanCarryOver(panic, drained, undrained),
                 again.build().min(Comparator.naturalOrder()));

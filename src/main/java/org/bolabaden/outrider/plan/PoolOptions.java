@@ -3,7 +3,7 @@ package org.bolabaden.outrider.plan;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.outliers.Outliers;
-import org.bolabaden.outrider.health.verdicts.DecidingRule;
+import org.bolabaden.outrider.health.verdicts.HealthVerdictReason;
 
 /**
  * How the proxies shall balance and health-check a whole pool.
@@ -32,7 +32,7 @@ public record PoolOptions(
         }
         ServiceName name = pool.service().name();
         Outliers outliers = pool.input().outliers();
-        List<ServerRuleInput> ready = pool.candidates().stream()
+        List<ServerStateRuleInput> ready = pool.candidates().stream()
                 .filter(server -> !server.isAway() && (server.isUp() || (server.isHeld() && server.isLastResort())))
                 .toList();
         return new PoolOptions(
@@ -40,8 +40,8 @@ public record PoolOptions(
                 outliers.sharedLately().contains(name),
                 outliers.byLoad().contains(name),
                 outliers.countedApart().contains(name),
-                ready.stream().anyMatch(server -> server.isUpBy(DecidingRule.NEVER_PASSED)),
-                ready.stream().anyMatch(server -> server.isUpBy(DecidingRule.BUSY)),
+                ready.stream().anyMatch(server -> server.isUpBy(HealthVerdictReason.NEVER_PASSED)),
+                ready.stream().anyMatch(server -> server.isUpBy(HealthVerdictReason.BUSY)),
                 ready.stream().anyMatch(server -> pool.input().answer(server.backend()) >= 400));
     }
 }

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 
 /**
- * What the {@link ServerRule}s must know of a whole pool. Pure.
+ * What the {@link ServerStateRule}s must know of a whole pool. Pure.
  *
  * @param heldServe whether flapping and ejected backends serve, because no backend is up
  * @param localServes whether a local backend serves alone. One whose health check has not passed yet takes no other backend's share
@@ -83,9 +83,9 @@ record PoolRuleContext(
                                 input.before().panic().contains(service.name())));
     }
 
-    List<ServerRuleInput> candidates() {
+    List<ServerStateRuleInput> candidates() {
         return service.backends().stream()
-                .map(backend -> new ServerRuleInput(this, backend, input.status(service, backend)))
+                .map(backend -> new ServerStateRuleInput(this, backend, input.status(service, backend)))
                 .toList();
     }
 

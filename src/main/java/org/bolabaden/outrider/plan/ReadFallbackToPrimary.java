@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -33,7 +33,7 @@ final class ReadFallbackToPrimary {
     private static Optional<Endpoint> offered(ServiceName parent, PlanInput input) {
         Optional<BackendId> offered = input.primary(parent).offered();
         return input.registry().service(parent).stream()
-                .flatMap(service -> ServerRule.decide(PoolRuleContext.of(service, input)).stream())
+                .flatMap(service -> ServerStateRule.decide(PoolRuleContext.of(service, input)).stream())
                 .filter(server -> server.admin() == Admin.READY)
                 .map(server -> server.backend().id())
                 .filter(ready -> offered.equals(Optional.of(ready)))
@@ -44,6 +44,6 @@ final class ReadFallbackToPrimary {
     private static ServerPlan serving(ServerPlan server) {
         String why = "it is the primary, and serves reads because no replica can; " + server.reason();
         return server.overruled(
-                ServerRule.PRIMARY_READS, Admin.READY, why, ServerApplyOptions.of(Order.SERVE_AS_IF_UP));
+                ServerStateRule.PRIMARY_READS, Admin.READY, why, ServerStateChangeOptions.of(Order.SERVE_AS_IF_UP));
     }
 }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.health.weights.ReducedWeight;
-import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.support.observe.LabelSet;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
@@ -27,9 +27,9 @@ public record ServerPlan(
         Weight weight,
         Role role,
         Optional<InetAddress> address,
-        ServerRule rule,
+        ServerStateRule rule,
         String reason,
-        ServerApplyOptions handling,
+        ServerStateChangeOptions handling,
         Optional<ReducedWeight> share) {
 
     /** Returns the plan of a server that has its full weight if it is ready, and else none. */
@@ -38,9 +38,9 @@ public record ServerPlan(
             Admin admin,
             Role role,
             Optional<InetAddress> address,
-            ServerRule rule,
+            ServerStateRule rule,
             String reason,
-            ServerApplyOptions handling) {
+            ServerStateChangeOptions handling) {
         Weight weight = admin == Admin.READY ? backend.weight() : Weight.ZERO;
         return new ServerPlan(backend, admin, weight, role, address, rule, reason, handling, Optional.empty());
     }
@@ -73,7 +73,7 @@ public record ServerPlan(
     }
 
     /** Returns a copy with this share of the weight, unless it has a smaller one. */
-    ServerPlan limited(ServerRule by, ReducedWeight part) {
+    ServerPlan limited(ServerStateRule by, ReducedWeight part) {
         return share.filter(own -> own.percent().compareTo(part.percent()) <= 0).isPresent()
                 ? this
                 : new ServerPlan(backend, admin, weight, role, address, by, reason, handling, Optional.of(part));
@@ -84,7 +84,7 @@ public record ServerPlan(
     }
 
     /** Returns the plan that a later rule puts in the place of this one. */
-    ServerPlan overruled(ServerRule by, Admin state, String why, ServerApplyOptions how) {
+    ServerPlan overruled(ServerStateRule by, Admin state, String why, ServerStateChangeOptions how) {
         return of(backend, state, Role.ACTIVE, address, by, why, how);
     }
 

@@ -1,25 +1,25 @@
 package org.bolabaden.outrider.plan;
 
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 
-/** The outcomes of the {@link ServerRule}s: each makes a server's plan, at its full weight and with its reason. Pure. */
-record ServerPlanFactory(ServerRuleInput server, ServerRule rule) {
+/** The outcomes of the {@link ServerStateRule}s: each makes a server's plan, at its full weight and with its reason. Pure. */
+record ServerPlanFactory(ServerStateRuleInput server, ServerStateRule rule) {
 
     ServerPlan block() {
-        return plan(Admin.MAINT, ServerApplyOptions.out(server, Order.BLOCK), finding());
+        return plan(Admin.MAINT, ServerStateChangeOptions.out(server, Order.BLOCK), finding());
     }
 
     ServerPlan omit() {
-        return plan(Admin.MAINT, ServerApplyOptions.out(server, Order.OMIT), finding());
+        return plan(Admin.MAINT, ServerStateChangeOptions.out(server, Order.OMIT), finding());
     }
 
     ServerPlan drain() {
         String why =
                 server.word() + ", takes no new sessions: " + server.drain().orElse("");
-        return plan(Admin.DRAIN, ServerApplyOptions.out(server), why);
+        return plan(Admin.DRAIN, ServerStateChangeOptions.out(server), why);
     }
 
     ServerPlan serve() {
@@ -50,7 +50,7 @@ record ServerPlanFactory(ServerRuleInput server, ServerRule rule) {
     /** Maintenance, unlike weight 0, shuts the sessions that hang on a dead server ({@code on-marked-down shutdown-sessions}). */
     ServerPlan takeOut() {
         PoolRuleContext pool = server.pool();
-        ServerPlan out = plan(Admin.MAINT, ServerApplyOptions.out(server), finding());
+        ServerPlan out = plan(Admin.MAINT, ServerStateChangeOptions.out(server), finding());
         if (pool.panic().isPresent() && server.backend().local() && pool.peerServes()) {
             out = out.because("stays out despite panic mode, because a healthy remote backend serves");
         }
@@ -63,7 +63,7 @@ record ServerPlanFactory(ServerRuleInput server, ServerRule rule) {
         String refused = server.drain()
                 .map(drain -> "; " + drain + ", but no other backend can serve")
                 .orElse("");
-        return plan(Admin.READY, ServerApplyOptions.ready(server, rule), why + refused);
+        return plan(Admin.READY, ServerStateChangeOptions.ready(server, rule), why + refused);
     }
 
     private String finding() {
@@ -82,7 +82,7 @@ record ServerPlanFactory(ServerRuleInput server, ServerRule rule) {
                 : "healthy, serves because no local backend does";
     }
 
-    private ServerPlan plan(Admin admin, ServerApplyOptions handling, String reason) {
+    private ServerPlan plan(Admin admin, ServerStateChangeOptions handling, String reason) {
         Role role = admin == Admin.READY ? server.role() : Role.ACTIVE;
         Backend backend = server.backend();
         return ServerPlan.of(backend, admin, role, server.pool().input().address(backend), rule, reason, handling);

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.outliers.BackendsInRotation;
-import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.support.observe.LabelSet;
 
 /**

@@ -31,7 +31,7 @@ record ServicePlanResult(
 
     static ServicePlanResult of(Service service, PlanInput input, Map<BackendId, String> muted) {
         PoolRuleContext pool = PoolRuleContext.of(service, input);
-        List<ServerPlan> servers = ServerRule.decide(pool);
+        List<ServerPlan> servers = ServerStateRule.decide(pool);
         Map<BackendId, Instant> back = new HashMap<>();
         for (Backend backend : service.backends()) {
             WeightReductionRules.undrained(pool, backend.id()).ifPresent(since -> back.put(backend.id(), since));

@@ -6,7 +6,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
-import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 
@@ -38,10 +38,10 @@ record SinglePrimaryPlanner(Service service, PlanInput circumstances) {
                         ? server.because(drain.toString())
                         : drain.forced()
                                 ? server.overruled(
-                                                ServerRule.DRAIN,
+                                                ServerStateRule.DRAIN,
                                                 Admin.DRAIN,
                                                 server.reason(),
-                                                ServerApplyOptions.PLAIN)
+                                                ServerStateChangeOptions.PLAIN)
                                         .because("takes no new sessions: " + drain)
                                 : server.because(drain + ", but no other backend can serve"))
                 .orElse(server);
@@ -78,9 +78,9 @@ record SinglePrimaryPlanner(Service service, PlanInput circumstances) {
                 admin,
                 Role.ACTIVE,
                 circumstances.address(backend),
-                ServerRule.PRIMARY,
+                ServerStateRule.PRIMARY,
                 reason,
-                ServerApplyOptions.of(order));
+                ServerStateChangeOptions.of(order));
     }
 
     private ServerPlan out(Backend backend, String what, String why) {

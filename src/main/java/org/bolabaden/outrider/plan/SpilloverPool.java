@@ -2,7 +2,7 @@ package org.bolabaden.outrider.plan;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -32,7 +32,7 @@ public record SpilloverPool(String name, RouteForwardingPlan variant, List<Serve
                 .filter(variant -> variant.hopKind() != RouteForwardingPlan.HopKind.HEADERS)
                 .flatMap(variant -> forwarding.wayBack(service, variant.scheme()).stream()
                         .map(own -> new SpilloverPool(
-                                HopBackendNames.ofShare(service, variant.scheme()),
+                                NodeForwardingBackendNames.ofShare(service, variant.scheme()),
                                 variant,
                                 Stream.concat(
                                                 Stream.of(new Server(own, NodeForwardingWeight.ofOwnCopy(plan))),

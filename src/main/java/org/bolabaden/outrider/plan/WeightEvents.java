@@ -32,18 +32,18 @@ final class WeightEvents {
     }
 
     /** Returns the events for a plan that is in force. A server that goes out has an event of its own. */
-    List<Event> after(Plan plan, Supplier<EffectiveBackends> proxies, Instant now) {
+    List<Event> after(Plan plan, Supplier<BackendsReceivingTraffic> proxies, Instant now) {
         Set<ServiceName> open = told.keySet().stream().map(BackendId::service).collect(Collectors.toSet());
         List<ServicePlan> pools = plan.services().values().stream()
                 .filter(pool ->
                         pool.hasLoweredWeight() || open.contains(pool.service().name()))
                 .toList();
-        EffectiveBackends real = pools.isEmpty() ? EffectiveBackends.SILENT : proxies.get();
+        BackendsReceivingTraffic real = pools.isEmpty() ? BackendsReceivingTraffic.SILENT : proxies.get();
         Map<BackendId, Told> before = told;
         told = new HashMap<>();
         List<Event> events = new ArrayList<>();
         for (ServicePlan pool : pools) {
-            EffectiveBackends.Served served = real.served(pool);
+            BackendsReceivingTraffic.Served served = real.served(pool);
             List<ServerPlan> ready = pool.servers().stream()
                     .filter(server -> server.admin() == ServerPlan.Admin.READY)
                     .toList();
@@ -65,7 +65,7 @@ final class WeightEvents {
     }
 
     private Optional<Event> follow(
-            ServerPlan server, EffectiveBackends.Weights weights, int others, @Nullable Told last, Instant now) {
+            ServerPlan server, BackendsReceivingTraffic.Weights weights, int others, @Nullable Told last, Instant now) {
         BackendId id = server.backend().id();
         if (server.share().isEmpty()) {
             return Optional.ofNullable(last)

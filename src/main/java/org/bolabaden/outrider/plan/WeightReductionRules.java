@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.Percent;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.health.verdicts.DecidingRule;
+import org.bolabaden.outrider.health.verdicts.HealthVerdictReason;
 import org.bolabaden.outrider.health.weights.ReducedWeight;
 
 /** The rules that lower a weight. A server has one share: the controller's, or that of its slow start if that is smaller. Pure. */
@@ -26,7 +26,7 @@ final class WeightReductionRules {
         }
         return limited(
                 servers,
-                ServerRule.WEIGHTS,
+                ServerStateRule.WEIGHTS,
                 server -> Optional.ofNullable(lowered.get(server.backend().id())));
     }
 
@@ -37,7 +37,7 @@ final class WeightReductionRules {
                 .map(SlowStart::new)
                 .map(ramp -> limited(
                         servers,
-                        ServerRule.SLOW_START,
+                        ServerStateRule.SLOW_START,
                         server -> rampStart(pool, server, servers)
                                 .map(since -> ramp.share(since, pool.input().now()))
                                 .filter(share -> !share.equals(Percent.FULL))
@@ -63,7 +63,7 @@ final class WeightReductionRules {
         PlanInput input = pool.input();
         Backend backend = server.backend();
         boolean needed = input.shares(pool.service()).overloaded().isPresent()
-                || input.is(backend, verdict -> verdict.rule() == DecidingRule.NEEDED)
+                || input.is(backend, verdict -> verdict.rule() == HealthVerdictReason.NEEDED)
                 || servers.stream()
                         .noneMatch(other -> other.hasWeight()
                                 && other.role() == server.role()
@@ -90,7 +90,7 @@ final class WeightReductionRules {
     }
 
     private static List<ServerPlan> limited(
-            List<ServerPlan> servers, ServerRule rule, Function<ServerPlan, Optional<ReducedWeight>> share) {
+            List<ServerPlan> servers, ServerStateRule rule, Function<ServerPlan, Optional<ReducedWeight>> share) {
         return servers.stream()
                 .map(server -> share.apply(server)
                         .filter(_ -> server.hasWeight())

@@ -2,22 +2,22 @@ package org.bolabaden.outrider.sidecar;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.plan.PlanUpdate;
-import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.plan.PlanToApply;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
 /** Hands each new plan to the writer of the small files beside the rendered ones. That writer has its own thread. */
 @ApplicationScoped
 class AuxiliaryFilesPlanSubscriber {
 
-    private final QueryableStages stages;
+    private final StageQueryFacade stages;
 
-    AuxiliaryFilesPlanSubscriber(QueryableStages stages) {
+    AuxiliaryFilesPlanSubscriber(StageQueryFacade stages) {
         this.stages = stages;
     }
 
     @Incoming(PlanChannel.PLANS)
-    void follow(PlanUpdate update) {
+    void follow(PlanToApply update) {
         stages.proxyFiles()
                 .follow(
                         update.plan().sequence(),

@@ -17,7 +17,7 @@ record CertificateStages(CertificateStage shared, OrderStage orders, ProxyCertif
             StageContext context,
             ConfigurationStages configuration,
             Optional<HaproxyStage> haproxy,
-            LateBoundStages later) {
+            StageForwardReferences later) {
         PeerReportStage peers = configuration.peers();
         AcmeServerClock authorityClock = new AcmeServerClock(context.clock());
         CertificateStage shared = new CertificateStage(

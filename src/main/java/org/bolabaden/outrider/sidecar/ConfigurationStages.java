@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxyBackendDiscovery;
-import org.bolabaden.outrider.apply.proxyfiles.AuxiliaryProxyFileWriter;
+import org.bolabaden.outrider.apply.proxyfiles.RouterAndCertificateWriter;
 import org.bolabaden.outrider.config.distribution.GitPollingStage;
 import org.bolabaden.outrider.config.distribution.replication.HarmfulEditGuard;
 import org.bolabaden.outrider.config.distribution.replication.LocalRegistryReplica;
@@ -38,7 +38,7 @@ record ConfigurationStages(
         HaproxyBackendDiscovery haproxy,
         PeerReportStage peers,
         DrainStage drains,
-        AuxiliaryProxyFileWriter files,
+        RouterAndCertificateWriter files,
         RoutingStage discovery) {
 
     /**
@@ -47,7 +47,7 @@ record ConfigurationStages(
      * @param read the registry, if the command line has read it already
      */
     static ConfigurationStages of(
-            StageContext context, SidecarLaunchInputs launch, Optional<LoadedRegistry> read, LateBoundStages later)
+            StageContext context, SidecarLaunchInputs launch, Optional<LoadedRegistry> read, StageForwardReferences later)
             throws ConfigurationException {
         Path state = context.stateDirectory();
         EventLog events = context.events();
@@ -73,7 +73,7 @@ record ConfigurationStages(
                 events,
                 clock,
                 new ClockJumpTracker(clock, System::nanoTime));
-        AuxiliaryProxyFileWriter files = new AuxiliaryProxyFileWriter(events);
+        RouterAndCertificateWriter files = new RouterAndCertificateWriter(events);
         HaproxyBackendDiscovery haproxy = new HaproxyBackendDiscovery(registry::running);
         RoutingStage.Inputs inputs = new RoutingStage.Inputs(
                 haproxy::running,

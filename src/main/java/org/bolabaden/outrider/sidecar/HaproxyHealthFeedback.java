@@ -13,30 +13,30 @@ import org.bolabaden.outrider.apply.haproxy.desired.ServersUpAtStartup;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.traffic.PassiveCheckSignal;
-import org.bolabaden.outrider.apply.haproxy.traffic.TrafficListener;
+import org.bolabaden.outrider.apply.haproxy.traffic.TrafficCountersListener;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.jboss.logging.Logger;
 
 /**
  * Feeds HAProxy's state back to the earlier stages: the servers that it uses when Outrider first sees it, and the
  * backends that fail users' requests.
  */
-final class HaproxyHealthFeedback implements Stage, TrafficListener {
+final class HaproxyHealthFeedback implements Stage, TrafficCountersListener {
     // The timeout for reading HAProxy's state at the start. It normally answers, or fails, within a millisecond. If it
     // is slower, the stage that applies plans to HAProxy reads the state later.
     private static final Duration DEADLINE = Duration.ofMillis(250);
     private static final Logger LOG = Logger.getLogger(HaproxyHealthFeedback.class);
 
-    private final Supplier<QueryableStages> stages;
+    private final Supplier<StageQueryFacade> stages;
     private final HealthCheckStages checking;
     private final HaproxyMetrics metrics;
     private boolean stateRead;
 
-    HaproxyHealthFeedback(Supplier<QueryableStages> stages, HealthCheckStages checking, HaproxyMetrics metrics) {
+    HaproxyHealthFeedback(Supplier<StageQueryFacade> stages, HealthCheckStages checking, HaproxyMetrics metrics) {
         this.stages = stages;
         this.checking = checking;
         this.metrics = metrics;

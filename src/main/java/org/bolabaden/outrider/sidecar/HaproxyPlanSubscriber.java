@@ -6,9 +6,9 @@ import java.util.Map;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.PlanUpdate;
+import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
 /**
@@ -17,14 +17,14 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
  */
 @ApplicationScoped
 class HaproxyPlanSubscriber {
-    private final QueryableStages stages;
+    private final StageQueryFacade stages;
 
-    HaproxyPlanSubscriber(QueryableStages stages) {
+    HaproxyPlanSubscriber(StageQueryFacade stages) {
         this.stages = stages;
     }
 
     @Incoming(PlanChannel.PLANS)
-    void follow(PlanUpdate update) {
+    void follow(PlanToApply update) {
         stages.haproxy().ifPresent(haproxy -> haproxy.applier().submit(certain(update.plan()), update.causedAt()));
     }
 

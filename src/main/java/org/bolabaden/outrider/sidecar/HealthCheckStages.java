@@ -12,8 +12,8 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.containerhealth.RedundantCheckFilter;
 import org.bolabaden.outrider.fleet.peers.HealthCheckSharingStage;
-import org.bolabaden.outrider.health.followed.FallThresholdGuards;
-import org.bolabaden.outrider.health.followed.FollowedServerCheckFilter;
+import org.bolabaden.outrider.health.followed.EarlyMarkDownGuards;
+import org.bolabaden.outrider.health.followed.HaproxyServerCheckFilter;
 import org.bolabaden.outrider.health.followed.HaproxyServerReport;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeMetrics;
@@ -39,8 +39,8 @@ record HealthCheckStages(
         HealthCheckCounter counts,
         MixedRolePoolDetector replicas,
         StandbyFailureFilter standbys,
-        FollowedServerCheckFilter followed,
-        FallThresholdGuards falls) {
+        HaproxyServerCheckFilter followed,
+        EarlyMarkDownGuards falls) {
     /** Hands each result to the list of recent checks, to the counts, to the watch for replicas and to the health tracker. */
     private record Results(
             ProbeListener health,
@@ -62,7 +62,7 @@ record HealthCheckStages(
         }
     }
 
-    static HealthCheckStages of(StageContext context, ConfigurationStages configuration, LateBoundStages later) {
+    static HealthCheckStages of(StageContext context, ConfigurationStages configuration, StageForwardReferences later) {
         NodeSettings settings = context.settings();
         ReachabilityProber witnesses =
                 new ReachabilityProber(context.events(), configuration::running, later::health, later::engine);
@@ -83,13 +83,13 @@ record HealthCheckStages(
         MixedRolePoolDetector replicas = new MixedRolePoolDetector(
                 () -> configuration.registry().running().registry(),
                 backend -> later.engine().probeOnce(backend));
-        FallThresholdGuards falls = new FallThresholdGuards(health);
+        EarlyMarkDownGuards falls = new EarlyMarkDownGuards(health);
         StandbyFailureFilter standbys = new StandbyFailureFilter(
                 health::of,
                 port -> later.engine()
                         .probePatiently(port, port.check().schedule().timeout()),
                 new Results(falls, recent, counts, replicas));
-        FollowedServerCheckFilter followed = new FollowedServerCheckFilter(standbys, context.clock());
+        HaproxyServerCheckFilter followed = new HaproxyServerCheckFilter(standbys, context.clock());
         RedundantCheckFilter watch = new RedundantCheckFilter(
                 configuration.discovery(),
                 later::engine,

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.support.files.WriteRetryable;
-import org.bolabaden.outrider.support.observe.AlignedTicks;
+import org.bolabaden.outrider.support.files.FailedWriteRetrier;
+import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.bolabaden.outrider.support.process.MappedPageReleaser;
 
 /** A periodic background task, run on a worker thread that may wait for a disk. */
@@ -31,13 +31,13 @@ final class PeriodicTask implements Stage {
     }
 
     /** Returns the chore that repeats failed writes until the disk takes them. It wakes no worker while no write has failed. */
-    static PeriodicTask retryWrites(Vertx vertx, List<WriteRetryable> writers) {
+    static PeriodicTask retryWrites(Vertx vertx, List<FailedWriteRetrier> writers) {
         return new PeriodicTask(
                 vertx,
                 Duration.ofSeconds(2),
                 Duration.ofSeconds(2),
-                () -> writers.stream().anyMatch(WriteRetryable::hasFailedWrite),
-                () -> writers.forEach(WriteRetryable::retryFailedWrite));
+                () -> writers.stream().anyMatch(FailedWriteRetrier::hasFailedWrite),
+                () -> writers.forEach(FailedWriteRetrier::retryFailedWrite));
     }
 
     /**
@@ -52,7 +52,7 @@ final class PeriodicTask implements Stage {
     @Override
     public void start() {
         timer = Optional.of(vertx.setPeriodic(
-                AlignedTicks.millisToNext(SECOND) + first.minus(SECOND).toMillis(),
+                TimerCoalescer.millisToNext(SECOND) + first.minus(SECOND).toMillis(),
                 pace.toMillis(),
                 tick -> workIfNeeded()));
     }

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.sidecar;
 import io.smallrye.reactive.messaging.annotations.Broadcast;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.concurrent.CompletableFuture;
-import org.bolabaden.outrider.plan.PlanUpdate;
+import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.plan.PlannerThread;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.Emitter;
@@ -12,7 +12,7 @@ import org.eclipse.microprofile.reactive.messaging.OnOverflow;
 
 /**
  * The channel {@code plans}. Three appliers subscribe to it: {@link HaproxyPlanSubscriber}, {@link AuxiliaryFilesPlanSubscriber} and
- * {@link RenderPlanSubscriber}.
+ * {@link ProxyConfigPlanSubscriber}.
  *
  * <p>Only {@link PlannerThread} publishes, and the subscribers run on that thread, so they must not block. A channel carries on
  * in its sender's Vert.x context, if there is one: sent from a request's thread, a plan would wait for the loop that writes
@@ -24,10 +24,10 @@ class PlanChannel {
     // The channel carries nothing until this many appliers have subscribed, and the start fails with any other number.
     private static final int APPLIERS = 3;
 
-    private final Emitter<PlanUpdate> plans;
+    private final Emitter<PlanToApply> plans;
 
     PlanChannel(
-            @Channel(PLANS) @Broadcast(APPLIERS) @OnOverflow(OnOverflow.Strategy.LATEST) Emitter<PlanUpdate> plans) {
+            @Channel(PLANS) @Broadcast(APPLIERS) @OnOverflow(OnOverflow.Strategy.LATEST) Emitter<PlanToApply> plans) {
         this.plans = plans;
     }
 
@@ -35,7 +35,7 @@ class PlanChannel {
      * Publishes a plan, and returns when all appliers have it. A failure of one applier does not keep it from the
      * others.
      */
-    void publish(PlanUpdate update) {
+    void publish(PlanToApply update) {
         CompletableFuture<Throwable> refused = new CompletableFuture<>();
         plans.send(Message.of(update).withNack(fault -> {
             refused.complete(fault);

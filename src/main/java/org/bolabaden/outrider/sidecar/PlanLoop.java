@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
-import org.bolabaden.outrider.plan.EffectiveBackends;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.PlanUpdate;
+import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.plan.Planner;
 import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.plan.ReplanRequest;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -27,12 +27,12 @@ final class PlanLoop {
     private static final Duration FOR_THE_LAST_PLAN = Duration.ofSeconds(2);
 
     private final PlanChannel plans;
-    private final QueryableStages stages;
+    private final StageQueryFacade stages;
     private final Planner builder;
     // The files can lag behind the plans, so this stays true once any plan has lowered a weight.
     private volatile boolean hasLowered;
 
-    PlanLoop(PlanChannel plans, QueryableStages stages) {
+    PlanLoop(PlanChannel plans, StageQueryFacade stages) {
         this.plans = plans;
         this.stages = stages;
         this.builder = new Planner(
@@ -52,7 +52,7 @@ final class PlanLoop {
     void plan(ReplanRequest request) {
         Planner.Made made = builder.make(request.time(), request.at());
         stages.planner().replanAt(made.again());
-        PlanUpdate update = made.change();
+        PlanToApply update = made.change();
         LatestPlan planned = stages.planned();
         if (update.byTime() && planned.get().filter(update::sameAs).isPresent()) {
             // A plan that only the passing of time caused, and that changes nothing, is not sent to the appliers.
@@ -62,7 +62,7 @@ final class PlanLoop {
         stages.healthEvents().planned(planned.plan(), update.plan());
         if (stages.actual().isEmpty()) {
             // A HAProxy that answers has its weights reported when it has taken them.
-            stages.healthEvents().weighed(update.plan(), () -> EffectiveBackends.SILENT);
+            stages.healthEvents().weighed(update.plan(), () -> BackendsReceivingTraffic.SILENT);
         }
         plans.publish(update);
         planned.set(update);
@@ -73,12 +73,12 @@ final class PlanLoop {
 
     /** Publishes a last plan without lowered weights, which nothing would raise again. The planner's thread must have ended. */
     void giveWeightsBack() {
-        PlanUpdate last = stages.planned().get().orElse(null);
+        PlanToApply last = stages.planned().get().orElse(null);
         if (last == null || !hasLowered) {
             return;
         }
         Plan full = last.plan().atFullWeights(stages.planned().begin());
-        plans.publish(new PlanUpdate(full, last.running(), last.undecided(), false, Instant.now(), System.nanoTime()));
+        plans.publish(new PlanToApply(full, last.running(), last.undecided(), false, Instant.now(), System.nanoTime()));
         Deadline end = Deadline.after(FOR_THE_LAST_PLAN);
         while (!end.hasPassed()
                 && stages.haproxy()

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.apply.haproxy.files.HostTemplateContext;
 import org.bolabaden.outrider.apply.haproxy.reload.HaproxyReload;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
 import org.bolabaden.outrider.apply.haproxy.traffic.CounterSavingReload;
 import org.bolabaden.outrider.apply.proxyfiles.ForwardAuthScriptWriter;
 import org.bolabaden.outrider.apply.proxyfiles.HaproxyCertificateDirectory;
@@ -28,7 +28,7 @@ import org.bolabaden.outrider.apply.render.RenderMetrics;
 import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.store.OutputStore;
-import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
+import org.bolabaden.outrider.apply.traefik.TraefikSnapshotRouterPlanner;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
@@ -51,9 +51,9 @@ public final class ProxyConfigUpdaterFactory {
             EventSink events,
             RenderMetrics metrics,
             HaproxyMetrics haproxy,
-            LiveRouterPlanner traefik) {
+            TraefikSnapshotRouterPlanner traefik) {
         ProcessRunner commands = new ProcessRunner();
-        Optional<RuntimeApplier> applier = stage.map(HaproxyStage::applier);
+        Optional<HaproxyPlanApplier> applier = stage.map(HaproxyStage::applier);
         ReloadStrategy reload = new HaproxyReload(
                 settings.haproxy().socket().map(RuntimeSocket::new),
                 settings.haproxy().masterSocket().map(socket -> new MasterSocket(socket, MASTER_DEADLINE)),
@@ -96,7 +96,7 @@ public final class ProxyConfigUpdaterFactory {
     }
 
     /** Returns the outputs for a command, which has no metrics and no runtime applier. */
-    public static OutputUpdater outputs(NodeSettings settings, EventSink events, LiveRouterPlanner traefik) {
+    public static OutputUpdater outputs(NodeSettings settings, EventSink events, TraefikSnapshotRouterPlanner traefik) {
         MeterRegistry unread = new SimpleMeterRegistry();
         return endingWithUs(outputs(
                 settings,
@@ -118,7 +118,7 @@ public final class ProxyConfigUpdaterFactory {
      * Returns the outputs for {@code lint}, on a machine that may lack the proxies. Without HAProxy its files are not
      * checked.
      */
-    public static OutputUpdater forLint(NodeSettings settings, LiveRouterPlanner traefik) {
+    public static OutputUpdater forLint(NodeSettings settings, TraefikSnapshotRouterPlanner traefik) {
         ProcessRunner commands = new ProcessRunner();
         HaproxySyntaxCheck haproxy = configurationCheck(settings, commands);
         Map<ProxyKind, RenderedConfigCheck> checks = new EnumMap<>(ProxyKind.class);
@@ -142,8 +142,8 @@ public final class ProxyConfigUpdaterFactory {
                 new RenderMetrics(new SimpleMeterRegistry())));
     }
 
-    private static OptionalLong worker(Optional<RuntimeApplier> applier) {
-        return applier.flatMap(RuntimeApplier::actual).stream()
+    private static OptionalLong worker(Optional<HaproxyPlanApplier> applier) {
+        return applier.flatMap(HaproxyPlanApplier::actual).stream()
                 .mapToLong(actual -> actual.worker().pid())
                 .findFirst();
     }

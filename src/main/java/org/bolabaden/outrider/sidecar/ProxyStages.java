@@ -6,11 +6,11 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.apply.render.OutputStage;
 import org.bolabaden.outrider.apply.render.RenderMetrics;
-import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
+import org.bolabaden.outrider.apply.traefik.TraefikSnapshotRouterPlanner;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
 import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
-import org.bolabaden.outrider.report.otlp.OtlpExport;
-import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.report.otlp.BackgroundOtlpExporter;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.bolabaden.outrider.support.observe.EventLog;
 
 /**
@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.observe.EventLog;
 record ProxyStages(
         Optional<HaproxyStage> haproxy,
         HaproxyHealthFeedback feedback,
-        LiveRouterPlanner traefik,
+        TraefikSnapshotRouterPlanner traefik,
         TraefikMetricsExporter traefikMetrics,
         OutputStage outputs) {
 
@@ -36,8 +36,8 @@ record ProxyStages(
             HealthCheckStages checks,
             PrimaryTrackingStage primaries,
             boolean upgraded,
-            Optional<OtlpExport> otlp,
-            Supplier<QueryableStages> stages) {
+            Optional<BackgroundOtlpExporter> otlp,
+            Supplier<StageQueryFacade> stages) {
         EventLog events = context.events();
         HaproxyMetrics haproxyMetrics = new HaproxyMetrics(context.meters(), plan -> {
             otlp.ifPresent(export -> export.proven(plan));
@@ -54,8 +54,8 @@ record ProxyStages(
                 new HaproxyStage.Listeners(haproxyMetrics, primaries::noted, feedback::onFirstSeen, feedback));
         haproxy.ifPresent(stage -> haproxyMetrics.driven(context.meters()));
         Runnable render = () -> stages.get().outputs().look();
-        LiveRouterPlanner traefik =
-                LiveRouterPlanner.following(configuration.poller().health(), configuration::settings, render, events);
+        TraefikSnapshotRouterPlanner traefik =
+                TraefikSnapshotRouterPlanner.following(configuration.poller().health(), configuration::settings, render, events);
         TraefikMetricsExporter traefikMetrics = new TraefikMetricsExporter(
                 () -> configuration.settings().traefik().metrics(),
                 () -> configuration.services().services().keySet(),

@@ -10,31 +10,31 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.sync.OutriderUpgradeDetector;
-import org.bolabaden.outrider.apply.render.check.MissingPrograms;
+import org.bolabaden.outrider.apply.render.check.MissingExecutableCheck;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.ObservedNodeAddresses;
+import org.bolabaden.outrider.config.registry.LocallyKnownNodeAddresses;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.report.notify.send.NotificationStage;
-import org.bolabaden.outrider.report.otlp.OtlpExport;
-import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.report.otlp.BackgroundOtlpExporter;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.FaultCauseProvider;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 
 /** Starts and stops the stages in order, and gives them each new configuration. Thread-safe. */
 final class RunningStages {
-    private final Supplier<QueryableStages> stages;
+    private final Supplier<StageQueryFacade> stages;
     private final NotificationStage notifications;
     private final List<Stage> all = new CopyOnWriteArrayList<>();
     private final AtomicBoolean plannedAsRemoved = new AtomicBoolean();
-    private final AtomicReference<ObservedNodeAddresses> judgedBy = new AtomicReference<>(ObservedNodeAddresses.NONE);
+    private final AtomicReference<LocallyKnownNodeAddresses> judgedBy = new AtomicReference<>(LocallyKnownNodeAddresses.NONE);
 
     // The configuration that the stages got last, guarded by this object's lock.
     private Optional<Configuration> followed = Optional.empty();
 
     /** @param stages supplies the stages, which are made later because some of them call this object */
-    RunningStages(Supplier<QueryableStages> stages, NotificationStage notifications) {
+    RunningStages(Supplier<StageQueryFacade> stages, NotificationStage notifications) {
         this.stages = stages;
         this.notifications = notifications;
     }
@@ -44,7 +44,7 @@ final class RunningStages {
         all.addAll(inOrder);
     }
 
-    private QueryableStages stages() {
+    private StageQueryFacade stages() {
         return stages.get();
     }
 
@@ -60,7 +60,7 @@ final class RunningStages {
             stage.configure(running);
         });
         stages().planner().replan();
-        MissingPrograms.of(running.settings().templates(), System.getenv().getOrDefault("PATH", ""))
+        MissingExecutableCheck.of(running.settings().templates(), System.getenv().getOrDefault("PATH", ""))
                 .forEach(line ->
                         stages().events().emit(Event.warn("program_missing").reason(line)));
         stages().events()
@@ -74,7 +74,7 @@ final class RunningStages {
         stages().events().emit(Event.info("stopping").reason("the proxies keep their last state"));
         all.reversed().forEach(Stage::close);
         notifications.close();
-        stages().otlp().ifPresent(OtlpExport::close);
+        stages().otlp().ifPresent(BackgroundOtlpExporter::close);
         stages().events().close();
     }
 
@@ -150,18 +150,18 @@ final class RunningStages {
     /** Judges held files again if more is known of the nodes, as when one of them has got the address that the files give it. */
     private void reconsiderHold() {
         if (stages().registry().isHeld()) {
-            ObservedNodeAddresses known = stages().peers().membership().known();
+            LocallyKnownNodeAddresses known = stages().peers().membership().known();
             if (!known.equals(judgedBy.getAndSet(known))) {
                 reload(false);
             }
         }
     }
 
-    /** Returns the faults that the stages report as a {@link FaultCauseProvider}. */
+    /** Returns the faults that the stages report as a {@link DiagnosticsProvider}. */
     List<Cause> causes(Instant now) {
         return Stream.concat(all.stream(), Stream.of(notifications))
                 .flatMap(stage ->
-                        stage instanceof FaultCauseProvider source ? source.causes(now).stream() : Stream.empty())
+                        stage instanceof DiagnosticsProvider source ? source.causes(now).stream() : Stream.empty())
                 .toList();
     }
 

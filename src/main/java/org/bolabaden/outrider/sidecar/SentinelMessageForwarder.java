@@ -2,8 +2,8 @@ package org.bolabaden.outrider.sidecar;
 
 import io.smallrye.common.annotation.NonBlocking;
 import jakarta.enterprise.context.ApplicationScoped;
-import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
-import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdateMessage;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
 /**
@@ -12,16 +12,16 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
  */
 @ApplicationScoped
 class SentinelMessageForwarder {
-    private final QueryableStages stages;
+    private final StageQueryFacade stages;
 
-    SentinelMessageForwarder(QueryableStages stages) {
+    SentinelMessageForwarder(StageQueryFacade stages) {
         this.stages = stages;
     }
 
     // Without @NonBlocking each signal would be handed to a worker, which costs more than processing it.
     @Incoming("sentinel-signals")
     @NonBlocking
-    void heard(PrimarySignalMessage signal) {
+    void heard(SentinelUpdateMessage signal) {
         stages.primaries().heard(signal);
     }
 }

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.report.api.ApiHttpServer;
 import org.bolabaden.outrider.report.api.agentcheck.AgentCheckServer;
-import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.bolabaden.outrider.support.observe.LibraryLogEventBridge;
 import org.bolabaden.outrider.support.systemd.SdNotifySender;
 
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.systemd.SdNotifySender;
 class Sidecar {
     private final RunningStages running;
     private final PlanLoop planning;
-    private final QueryableStages stages;
+    private final StageQueryFacade stages;
     private final Vertx web;
     private final Vertx vertx;
     private final MeterRegistry meters;
@@ -33,7 +33,7 @@ class Sidecar {
 
     Sidecar(
             SidecarWiring wiring,
-            QueryableStages stages,
+            StageQueryFacade stages,
             Vertx web,
             @Identifier(StageEventLoop.NAME) Vertx vertx,
             MeterRegistry meters,

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
-import org.bolabaden.outrider.support.process.Signals;
+import org.bolabaden.outrider.support.process.ReloadSignalHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +22,7 @@ public final class SidecarLaunchInputs {
     final ConfigurationDirectory files;
     final NodeSettings settings;
     final boolean force;
-    final Signals signals;
+    final ReloadSignalHandler signals;
     final Function<RecordedEvent, String> logLine;
     private @Nullable CompletableFuture<Optional<LoadedRegistry>> reading;
 
@@ -30,7 +30,7 @@ public final class SidecarLaunchInputs {
             ConfigurationDirectory files,
             NodeSettings settings,
             boolean force,
-            Signals signals,
+            ReloadSignalHandler signals,
             Function<RecordedEvent, String> logLine) {
         this.files = files;
         this.settings = settings;
@@ -52,7 +52,7 @@ public final class SidecarLaunchInputs {
             ConfigurationDirectory files,
             NodeSettings settings,
             boolean force,
-            Signals signals,
+            ReloadSignalHandler signals,
             Function<RecordedEvent, String> logLine,
             Runnable quarkus) {
         ScopedValue.where(CURRENT, new SidecarLaunchInputs(files, settings, force, signals, logLine))

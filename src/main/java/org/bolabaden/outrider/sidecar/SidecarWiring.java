@@ -17,7 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.order.OrderStage;
-import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
+import org.bolabaden.outrider.apply.haproxy.BackendEntryPointReporter;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxyBackendDiscovery;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxyDiscoveryStage;
@@ -58,10 +58,10 @@ import org.bolabaden.outrider.report.notify.send.MessageSender;
 import org.bolabaden.outrider.report.notify.send.NotificationStage;
 import org.bolabaden.outrider.report.notify.send.PeerDeliverySync;
 import org.bolabaden.outrider.report.notify.send.UncleanStopNotifier;
-import org.bolabaden.outrider.report.otlp.OtlpExport;
+import org.bolabaden.outrider.report.otlp.BackgroundOtlpExporter;
 import org.bolabaden.outrider.report.stages.FailingComponents;
 import org.bolabaden.outrider.report.stages.OperatorActions;
-import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.bolabaden.outrider.report.stages.ServicesMissingFromProxies;
 import org.bolabaden.outrider.report.stages.StatusEvaluationStage;
 import org.bolabaden.outrider.report.stages.TraefikDrainProgress;
@@ -81,7 +81,7 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 /** Makes the stages, group by group, and puts them in order for {@link RunningStages}. It decides nothing. */
 @ApplicationScoped
 class SidecarWiring {
-    private final QueryableStages stages;
+    private final StageQueryFacade stages;
     private final HealthCheckStages checks;
     private final PlanLoop planning;
     private final RunningStages running;
@@ -113,13 +113,13 @@ class SidecarWiring {
         notifications.follow(settings.receivers());
         running = new RunningStages(this::stages, notifications);
         running.addAll(List.of(new FailingComponents(events, running::heartbeats)));
-        Optional<OtlpExport> otlp =
-                OtlpExport.start(settings, version, events, new OtlpExport.Series(prometheus, this::series), clock);
+        Optional<BackgroundOtlpExporter> otlp =
+                BackgroundOtlpExporter.start(settings, version, events, new BackgroundOtlpExporter.Series(prometheus, this::series), clock);
         boolean upgraded = OutriderUpgradeDetector.ranHere(settings.stateDir());
 
         ServicesExpectedAfterRestore.keepWanted(settings.node(), settings.stateDir(), events, clock.instant());
         StageContext context = new StageContext(settings, clock, events, meters, vertx, readers);
-        LateBoundStages later = new LateBoundStages(this::stages, this::checks, running);
+        StageForwardReferences later = new StageForwardReferences(this::stages, this::checks, running);
         ConfigurationStages configuration = ConfigurationStages.of(context, launch, read, later);
         PlannerThread planner = new PlannerThread(this::plan, events);
 
@@ -128,7 +128,7 @@ class SidecarWiring {
                 sentinels, settings.stateDir(), checks.addresses(), planner::replan, events, clock);
         ProxyStages proxies = ProxyStages.of(context, configuration, checks, primaries, upgraded, otlp, this::stages);
         CertificateStages certificates = CertificateStages.of(context, configuration, proxies.haproxy(), later);
-        stages = new QueryableStages(
+        stages = new StageQueryFacade(
                 version,
                 clock.instant(),
                 events,
@@ -322,7 +322,7 @@ class SidecarWiring {
                         checks.engine()::probeOnce,
                         checks.engine()::doubt),
                 new RouteMonitor.Inputs(
-                        proxies.haproxy().map(stage -> new HaproxyFrontends(stage, context.settings())),
+                        proxies.haproxy().map(stage -> new BackendEntryPointReporter(stage, context.settings())),
                         proxies.traefikMetrics(),
                         checks.counts(),
                         () -> stages().outliers().errors(),
@@ -368,7 +368,7 @@ class SidecarWiring {
 
     @Produces
     @Singleton
-    QueryableStages stages() {
+    StageQueryFacade stages() {
         return stages;
     }
 

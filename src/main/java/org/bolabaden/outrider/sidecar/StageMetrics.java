@@ -7,14 +7,14 @@ import java.time.Clock;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.order.OrderStage;
-import org.bolabaden.outrider.config.distribution.DistributionMetrics;
+import org.bolabaden.outrider.config.distribution.RegistrySyncMetrics;
 import org.bolabaden.outrider.config.registry.running.RegistryMetrics;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryMetrics;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.plan.PlanMetrics;
 import org.bolabaden.outrider.report.notify.OutageAndFaultGauges;
-import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.bolabaden.outrider.report.verdict.LatestVerdict;
 import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
@@ -28,7 +28,7 @@ final class StageMetrics {
      * Returns the metric series of backends and services. They are too many to keep as meters, so they are written at
      * each scrape.
      */
-    static List<MetricsWriter.Source> series(QueryableStages stages, TraefikMetricsExporter traefik) {
+    static List<MetricsWriter.Source> series(StageQueryFacade stages, TraefikMetricsExporter traefik) {
         return Stream.concat(
                         stages.haproxy().stream().map(haproxy -> haproxy.series(stages::plan)),
                         Stream.of(
@@ -41,7 +41,7 @@ final class StageMetrics {
 
     /** Registers and returns the metrics whose series appear and disappear at run time, such as one for each peer. */
     static DynamicSeriesMeters sampled(
-            QueryableStages stages,
+            StageQueryFacade stages,
             TraefikMetricsExporter traefik,
             OrderStage orders,
             LatestVerdict verdict,
@@ -57,13 +57,13 @@ final class StageMetrics {
         stages.outliers().register(meters);
         stages.frontDoor().register(meters);
         DiscoveryMetrics.register(stages.discovery().view()::status, meters);
-        DistributionMetrics.register(stages.registry(), stages.distribution(), meters);
+        RegistrySyncMetrics.register(stages.registry(), stages.distribution(), meters);
         ProcessMetrics.register(meters);
         return meters;
     }
 
     /** Registers the meters that always exist. */
-    static void register(QueryableStages stages, ProbeEngine engine, MeterRegistry meters) {
+    static void register(StageQueryFacade stages, ProbeEngine engine, MeterRegistry meters) {
         RegistryMetrics.register(stages.registry(), meters);
         Gauge.builder(
                         "outrider.isolated",

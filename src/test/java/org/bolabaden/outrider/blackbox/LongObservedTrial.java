@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.traffic.Observation;
 import org.bolabaden.outrider.blackbox.WitnessedFarm.Request;
 import org.bolabaden.outrider.report.history.ObservationReport;
-import org.bolabaden.outrider.support.json.JsonRecords;
+import org.bolabaden.outrider.support.json.JsonRecordCodec;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -88,7 +88,7 @@ class LongObservedTrial {
     }
 
     private static ObservationReport report(Sidecar sidecar) throws IOException {
-        return JsonRecords.readIfValid(
+        return JsonRecordCodec.readIfValid(
                         JsonTrees.parse(type(sidecar, "observed", "--json").out()), ObservationReport.class)
                 .orElseThrow();
     }

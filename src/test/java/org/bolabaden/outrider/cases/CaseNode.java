@@ -17,7 +17,7 @@ import org.bolabaden.outrider.apply.traefik.SimulatedTraefikBeside;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.HopSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -34,7 +34,7 @@ import org.bolabaden.outrider.fleet.routing.PreviousRoutingState;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
-import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouterFile;
+import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
@@ -74,7 +74,7 @@ final class CaseNode {
         PreviousRoutingState blank = PreviousRoutingState.of(
                 SavedRouting.NONE,
                 files,
-                new HopSecret("%032x".formatted(name.value().hashCode())),
+                new NodeForwardingSecret("%032x".formatted(name.value().hashCode())),
                 now);
         this.routing = SimulatedDecisions.undecided(files, blank);
     }
@@ -172,7 +172,7 @@ final class CaseNode {
         return routing.planned()
                 .files()
                 .routers()
-                .getOrDefault(AuxiliaryRouterFile.PASSED, Optional.empty())
+                .getOrDefault(OutriderOwnedRouterFile.PASSED, Optional.empty())
                 .map(PassthroughRouters.class::cast);
     }
 

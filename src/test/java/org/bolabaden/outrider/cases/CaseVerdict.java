@@ -16,16 +16,16 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.routing.DesiredServicesView;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.plan.EffectiveBackends;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.PlanUpdate;
+import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.report.frontdoor.SimulatedWays;
-import org.bolabaden.outrider.report.verdict.DetectedFaultCauses;
-import org.bolabaden.outrider.report.verdict.LocalProxyEvidence;
+import org.bolabaden.outrider.report.verdict.DiagnosticFindings;
+import org.bolabaden.outrider.report.verdict.LocalProxyObservations;
 import org.bolabaden.outrider.report.verdict.NodeState;
-import org.bolabaden.outrider.report.verdict.RouteEvidence;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
 import org.bolabaden.outrider.report.verdict.ServiceHostNameIndex;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
@@ -62,9 +62,9 @@ record CaseVerdict(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, I
     private NodeState state(TraefikConfig written) {
         Configuration running = node.routing().running();
         Plan plan = DesiredServicesView.of(node.plan());
-        List<RouteEvidence> ways = new SimulatedWays()
+        List<RouteHealthObservation> ways = new SimulatedWays()
                 .watch(
-                        new PlanUpdate(node.plan(), running, false, false, now, 0),
+                        new PlanToApply(node.plan(), running, false, false, now, 0),
                         node.traefik(),
                         node.traefik().with(written),
                         (host, _) -> answers(host));
@@ -72,13 +72,13 @@ record CaseVerdict(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, I
                 now,
                 plan,
                 node.health(),
-                EffectiveBackends.SILENT,
+                BackendsReceivingTraffic.SILENT,
                 EventSilences.planned(running.registry(), facts.drains, now),
                 fleet.stream().map(one -> contact(one.name)).toList(),
                 Optional.empty(),
                 Map.of(),
                 List.of(),
-                LocalProxyEvidence.of(ways),
+                LocalProxyObservations.of(ways),
                 findings(plan));
     }
 
@@ -108,16 +108,16 @@ record CaseVerdict(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, I
                 facts.drains.ofNode(name::equals));
     }
 
-    private DetectedFaultCauses findings(Plan plan) {
+    private DiagnosticFindings findings(Plan plan) {
         if (node.routing().discovered().isEmpty()) {
-            return DetectedFaultCauses.NONE;
+            return DiagnosticFindings.NONE;
         }
         List<VerdictInput.OfName> labels = fleet.stream()
                 .flatMap(owner -> SimulatedDecisions.labelFaults(owner.routing()).stream()
                         .map(fault ->
                                 new VerdictInput.OfName(fault, owner.name.value(), servicesAt(fault.host(), plan))))
                 .toList();
-        return new DetectedFaultCauses(SimulatedDecisions.findings(node.routing(), now), labels, Map.of());
+        return new DiagnosticFindings(SimulatedDecisions.findings(node.routing(), now), labels, Map.of());
     }
 
     private static List<String> servicesAt(String host, Plan plan) {

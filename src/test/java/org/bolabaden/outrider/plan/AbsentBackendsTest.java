@@ -5,7 +5,7 @@ import static org.bolabaden.outrider.plan.Situation.peer;
 
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
-import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that have no container of a service any more. */
@@ -18,7 +18,7 @@ class AbsentBackendsTest {
         Situation situation = new Situation().with(ONE, Status.ABSENT).down(OTHER);
 
         assertThat(situation.server(ONE).serving()).isFalse();
-        assertThat(situation.server(ONE).handling()).isEqualTo(new ServerApplyOptions(Order.OMIT, false, true, false));
+        assertThat(situation.server(ONE).handling()).isEqualTo(new ServerStateChangeOptions(Order.OMIT, false, true, false));
         assertThat(situation.server(ONE).reason()).startsWith("absent: ");
     }
 

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
-import org.bolabaden.outrider.health.verdicts.DecidingRule;
+import org.bolabaden.outrider.health.verdicts.HealthVerdictReason;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,7 +30,7 @@ class ActivePassiveRuleTest {
         Service ledger = copies.build();
         Map<BackendId, BackendSnapshot> held = new HashMap<>();
         for (int at = 0; at < verdicts.size(); at++) {
-            held.put(ledger.backends().get(at).id(), judged(verdicts.get(at), DecidingRule.FALL, 200));
+            held.put(ledger.backends().get(at).id(), judged(verdicts.get(at), HealthVerdictReason.FALL, 200));
         }
         PlanInput input = new PlanInput(
                 TestBackends.registry(ledger),

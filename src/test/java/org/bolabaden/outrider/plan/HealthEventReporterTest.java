@@ -27,8 +27,8 @@ import org.bolabaden.outrider.health.verdicts.CheckInterval;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
-import org.bolabaden.outrider.health.verdicts.OnDemandChecks;
-import org.bolabaden.outrider.health.verdicts.RelaxedIntervalPolicy;
+import org.bolabaden.outrider.health.verdicts.BusyBackendChecks;
+import org.bolabaden.outrider.health.verdicts.ReducedCheckFrequencyPolicy;
 import org.bolabaden.outrider.health.verdicts.RiseFallThresholds;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.Event.Level;
@@ -57,8 +57,8 @@ class HealthEventReporterTest {
                                     .backend(change.backend().id().endpoint())
                                     .reason("seen")),
             new NobodyElsewhere(),
-            RelaxedIntervalPolicy.CLOSE,
-            OnDemandChecks.NONE);
+            ReducedCheckFrequencyPolicy.CLOSE,
+            BusyBackendChecks.NONE);
     private final HealthEventReporter reports =
             new HealthEventReporter(events::add, () -> registry, () -> Drains.NONE, Set::of, board, () -> now);
 

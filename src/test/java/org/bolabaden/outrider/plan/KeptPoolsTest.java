@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.values.MaintenanceWindow.Mode;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
-import org.bolabaden.outrider.health.verdicts.DecidingRule;
+import org.bolabaden.outrider.health.verdicts.HealthVerdictReason;
 import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +39,7 @@ class KeptPoolsTest {
         for (long seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);
             Map<Backend, BackendSnapshot> known = new LinkedHashMap<>();
-            BACKENDS.forEach(backend -> known.put(backend, Situation.judged(Status.UP, DecidingRule.FIRST_CHECK, 200)));
+            BACKENDS.forEach(backend -> known.put(backend, Situation.judged(Status.UP, HealthVerdictReason.FIRST_CHECK, 200)));
             Instant now = Situation.NOW.minusSeconds(120);
             PlanResult last = new Situation().decide();
             Optional<Backend> drained = Optional.empty();

@@ -16,7 +16,7 @@ class LatestPlanTest {
     private final LatestPlan latest = new LatestPlan();
 
     private void set(long sequence) {
-        latest.set(new PlanUpdate(new Plan(sequence, Map.of()), RUNNING, false, false, Instant.EPOCH, 0));
+        latest.set(new PlanToApply(new Plan(sequence, Map.of()), RUNNING, false, false, Instant.EPOCH, 0));
     }
 
     @Test

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
-import org.bolabaden.outrider.health.verdicts.DecidingRule;
+import org.bolabaden.outrider.health.verdicts.HealthVerdictReason;
 import org.junit.jupiter.api.Test;
 
 /** When a node sends visitors on to others although it has a container itself, which its Traefik would prefer. */
@@ -34,7 +34,7 @@ class PassedOverTest {
         PlanInput input = new PlanInput(
                 TestBackends.registry(SHOP),
                 LoadBalancingSettings.DEFAULT,
-                Map.of(home.id(), here, other.id(), judged(Status.UP, DecidingRule.FIRST_CHECK, 200)),
+                Map.of(home.id(), here, other.id(), judged(Status.UP, HealthVerdictReason.FIRST_CHECK, 200)),
                 Map.of(),
                 drains,
                 Outliers.NONE,
@@ -52,17 +52,17 @@ class PassedOverTest {
 
     @Test
     void oneThatFailsNowOrThatItsTraefikCannotReachIs() {
-        assertThat(isPassedOver(judged(Status.DOWN, DecidingRule.FALL, 0), Drains.NONE))
+        assertThat(isPassedOver(judged(Status.DOWN, HealthVerdictReason.FALL, 0), Drains.NONE))
                 .isTrue();
-        assertThat(isPassedOver(judged(Status.DOWN, DecidingRule.FIRST_CHECK, 502), Drains.NONE))
+        assertThat(isPassedOver(judged(Status.DOWN, HealthVerdictReason.FIRST_CHECK, 502), Drains.NONE))
                 .isTrue();
-        assertThat(isPassedOver(judged(Status.UP, DecidingRule.FIRST_CHECK, 200), Drains.NONE))
+        assertThat(isPassedOver(judged(Status.UP, HealthVerdictReason.FIRST_CHECK, 200), Drains.NONE))
                 .isFalse();
     }
 
     @Test
     void oneThatThisNodeHasNeverHeardIsNotForItsOwnTraefikMayBeOutOfItsReach() {
-        assertThat(isPassedOver(judged(Status.DOWN, DecidingRule.FIRST_CHECK, 0), Drains.NONE))
+        assertThat(isPassedOver(judged(Status.DOWN, HealthVerdictReason.FIRST_CHECK, 0), Drains.NONE))
                 .isFalse();
     }
 
@@ -76,11 +76,11 @@ class PassedOverTest {
                 false,
                 new NodeName("node2")));
 
-        assertThat(isPassedOver(judged(Status.UP, DecidingRule.FIRST_CHECK, 200), drains))
+        assertThat(isPassedOver(judged(Status.UP, HealthVerdictReason.FIRST_CHECK, 200), drains))
                 .isTrue();
-        assertThat(isPassedOver(judged(Status.DOWN, DecidingRule.FIRST_CHECK, 0), drains))
+        assertThat(isPassedOver(judged(Status.DOWN, HealthVerdictReason.FIRST_CHECK, 0), drains))
                 .isTrue();
-        assertThat(isPassedOver(judged(Status.UNVERIFIED, DecidingRule.TOLD, 0), drains))
+        assertThat(isPassedOver(judged(Status.UNVERIFIED, HealthVerdictReason.TOLD, 0), drains))
                 .isTrue();
     }
 }

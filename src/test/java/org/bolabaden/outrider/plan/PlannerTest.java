@@ -29,9 +29,9 @@ import org.bolabaden.outrider.config.registry.values.MaintenanceWindow.Mode;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
-import org.bolabaden.outrider.health.verdicts.DecidingRule;
+import org.bolabaden.outrider.health.verdicts.HealthVerdictReason;
 import org.bolabaden.outrider.health.verdicts.Evidence;
-import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.junit.jupiter.api.Test;
@@ -131,7 +131,7 @@ class PlannerTest {
                         Instant.EPOCH,
                         "it was serving",
                         Optional.empty(),
-                        DecidingRule.ADOPTED,
+                        HealthVerdictReason.ADOPTED,
                         Evidence.NONE));
 
         List<ServerPlan> servers = plan(List.of(LOCAL, PEER), verdicts);

@@ -13,7 +13,7 @@ public final class ServerPlans {
 
     public static ServerPlan of(
             Backend backend, Admin admin, Weight weight, Role role, Optional<InetAddress> address, String reason) {
-        return of(backend, admin, weight, role, address, reason, ServerApplyOptions.PLAIN);
+        return of(backend, admin, weight, role, address, reason, ServerStateChangeOptions.PLAIN);
     }
 
     public static ServerPlan of(
@@ -23,12 +23,12 @@ public final class ServerPlans {
             Role role,
             Optional<InetAddress> address,
             String reason,
-            ServerApplyOptions handling) {
-        ServerRule rule =
+            ServerStateChangeOptions handling) {
+        ServerStateRule rule =
                 switch (admin) {
-                    case READY -> ServerRule.HEALTHY;
-                    case DRAIN -> ServerRule.DRAIN;
-                    case MAINT -> ServerRule.DOWN;
+                    case READY -> ServerStateRule.HEALTHY;
+                    case DRAIN -> ServerStateRule.DRAIN;
+                    case MAINT -> ServerStateRule.DOWN;
                 };
         return new ServerPlan(backend, admin, weight, role, address, rule, reason, handling, Optional.empty());
     }

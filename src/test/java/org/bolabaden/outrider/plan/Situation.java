@@ -29,7 +29,7 @@ import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
-import org.bolabaden.outrider.health.verdicts.DecidingRule;
+import org.bolabaden.outrider.health.verdicts.HealthVerdictReason;
 import org.bolabaden.outrider.health.verdicts.Evidence;
 import org.bolabaden.outrider.health.weights.PoolWeightAdjustments;
 import org.bolabaden.outrider.health.weights.ReducedWeight;
@@ -68,7 +68,7 @@ public final class Situation {
         return new BackendVerdict(status, NOW, "a test says so", Optional.of(InetAddress.ofLiteral("10.0.0.1")));
     }
 
-    static BackendSnapshot judged(Status status, DecidingRule rule, int answer) {
+    static BackendSnapshot judged(Status status, HealthVerdictReason rule, int answer) {
         return new BackendSnapshot(
                 new BackendVerdict(status, NOW, "a test says so", Optional.empty(), rule, Evidence.NONE),
                 Optional.empty(),

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.EntryPoints;
-import org.bolabaden.outrider.config.registry.routes.HopSecrets;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
+import org.bolabaden.outrider.config.registry.routes.TrustedForwardingSecrets;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -52,7 +52,7 @@ class SpilloverPoolTest {
                 List.of(),
                 List.of());
         NodeForwardingConfig forwarding = new NodeForwardingConfig(
-                        Optional.of(hop), List.of(), List.of(), "", EntryPoints.UNKNOWN, HopSecrets.NONE)
+                        Optional.of(hop), List.of(), List.of(), "", TraefikEntryPointNames.UNKNOWN, TrustedForwardingSecrets.NONE)
                 .withWaysBack(Map.of(SHOP.name(), List.of(node(1))));
 
         assertThat(SpilloverPool.of(plan, forwarding).flatMap(pool -> pool.servers().stream()))

@@ -67,7 +67,7 @@ class WeightReductionRulesTest {
         Plan plan = (percent < 100 ? situation.lowered(SLOW, percent) : situation)
                 .decide()
                 .plan();
-        return events.after(plan, () -> EffectiveBackends.SILENT, Situation.NOW.plusSeconds(second)).stream()
+        return events.after(plan, () -> BackendsReceivingTraffic.SILENT, Situation.NOW.plusSeconds(second)).stream()
                 .map(event -> event.from().orElseThrow() + " to " + event.to().orElseThrow());
     }
 

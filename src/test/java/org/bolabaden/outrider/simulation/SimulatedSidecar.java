@@ -49,13 +49,13 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
 import org.bolabaden.outrider.health.verdicts.HealthEvents;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
-import org.bolabaden.outrider.health.verdicts.OnDemandChecks;
-import org.bolabaden.outrider.health.verdicts.RelaxedIntervalPolicy;
+import org.bolabaden.outrider.health.verdicts.BusyBackendChecks;
+import org.bolabaden.outrider.health.verdicts.ReducedCheckFrequencyPolicy;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
-import org.bolabaden.outrider.plan.FleetPlanExtension;
+import org.bolabaden.outrider.plan.FleetRoutingPlan;
 import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.PlanUpdate;
+import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.plan.Planner;
 import org.bolabaden.outrider.simulation.SimulatedMachine.Mistake;
 import org.bolabaden.outrider.support.observe.Event;
@@ -88,7 +88,7 @@ public final class SimulatedSidecar {
     private final SimulatedLoop writing;
     private RenderSchedule pace;
     private Optional<OutputStage.Wanted> wanted = Optional.empty();
-    private Optional<PlanUpdate> planned = Optional.empty();
+    private Optional<PlanToApply> planned = Optional.empty();
     private List<OutputStatus> statuses = List.of();
     private long sequence;
     private boolean planning;
@@ -120,8 +120,8 @@ public final class SimulatedSidecar {
                 machine::chance,
                 this::changed,
                 probes,
-                RelaxedIntervalPolicy.CLOSE,
-                OnDemandChecks.NONE);
+                ReducedCheckFrequencyPolicy.CLOSE,
+                BusyBackendChecks.NONE);
         peers = new SimulatedPeers(machine, settings.stateDir(), this::planSoon);
         drains = new DrainStage(settings.stateDir(), settings.node(), () -> peers, machine, machine.clock());
         reports = new HealthEventReporter(
@@ -151,7 +151,7 @@ public final class SimulatedSidecar {
         maker = new Planner(
                 new Planner.Sources(
                         () -> ++sequence,
-                        () -> new Planner.Routed(running(), _ -> FleetPlanExtension.NONE),
+                        () -> new Planner.Routed(running(), _ -> FleetRoutingPlan.NONE),
                         board,
                         machine::primaries,
                         drains::settle,
@@ -284,11 +284,11 @@ public final class SimulatedSidecar {
         apply(made.change());
     }
 
-    private void apply(PlanUpdate change) {
+    private void apply(PlanToApply change) {
         if (change.byTime() && planned.filter(change::sameAs).isPresent()) {
             return;
         }
-        reports.planned(planned.map(PlanUpdate::plan).orElse(Plan.EMPTY), change.plan());
+        reports.planned(planned.map(PlanToApply::plan).orElse(Plan.EMPTY), change.plan());
         OutputStage.Wanted next = new OutputStage.Wanted(
                 change.running().settings(),
                 change.running().registry().version(),
@@ -402,7 +402,7 @@ public final class SimulatedSidecar {
 
     /** The plan that went to the appliers last. */
     public Plan plan() {
-        return planned.map(PlanUpdate::plan).orElse(Plan.EMPTY);
+        return planned.map(PlanToApply::plan).orElse(Plan.EMPTY);
     }
 
     /** Who drives HAProxy. */

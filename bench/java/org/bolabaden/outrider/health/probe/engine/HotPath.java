@@ -24,11 +24,11 @@ import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.protocols.HttpProber;
-import org.bolabaden.outrider.health.probe.protocols.NextStep;
+import org.bolabaden.outrider.health.probe.protocols.NextProberAction;
 import org.bolabaden.outrider.health.probe.protocols.Prober;
 import org.bolabaden.outrider.health.verdicts.CheckInterval;
-import org.bolabaden.outrider.health.verdicts.RelaxedIntervalPolicy;
-import org.bolabaden.outrider.health.verdicts.OnDemandChecks;
+import org.bolabaden.outrider.health.verdicts.ReducedCheckFrequencyPolicy;
+import org.bolabaden.outrider.health.verdicts.BusyBackendChecks;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
 import org.bolabaden.outrider.health.verdicts.RiseFallThresholds;
@@ -110,7 +110,7 @@ public class HotPath {
                 random::nextDouble,
                 change -> {},
                 new NobodyElsewhere(),
-                RelaxedIntervalPolicy.CLOSE,OnDemandChecks.NONE);
+                ReducedCheckFrequencyPolicy.CLOSE,BusyBackendChecks.NONE);
         board.replace(List.of(backend));
         passed = new ProbeResult(
                 Instant.now(),
@@ -123,7 +123,7 @@ public class HotPath {
 
     /** The answer's bytes to its verdict. */
     @Benchmark
-    public NextStep answerJudged() {
+    public NextProberAction answerJudged() {
         Prober conversation = plain.begin();
         conversation.connected(Instant.EPOCH, ProbeResultDetails.NOTHING);
         return conversation.received(answer.rewind());
@@ -131,7 +131,7 @@ public class HotPath {
 
     /** The same, with a text to be found in the body. */
     @Benchmark
-    public NextStep answerWithBodyJudged() {
+    public NextProberAction answerWithBodyJudged() {
         Prober conversation = expectingText.begin();
         conversation.connected(Instant.EPOCH, ProbeResultDetails.NOTHING);
         return conversation.received(answer.rewind());
@@ -140,7 +140,7 @@ public class HotPath {
     /** The request's bytes into the buffer that the system call takes. */
     @Benchmark
     public ByteBuffer requestWritten() {
-        NextStep.Say request = (NextStep.Say) plain.begin().connected(Instant.EPOCH, ProbeResultDetails.NOTHING);
+        NextProberAction.Say request = (NextProberAction.Say) plain.begin().connected(Instant.EPOCH, ProbeResultDetails.NOTHING);
         scratch.clear();
         request.writeTo(scratch);
         return scratch.flip();

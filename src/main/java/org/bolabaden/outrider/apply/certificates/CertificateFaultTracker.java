@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.FaultCauseProvider;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.observe.FaultTracker;
  * The current certificate faults of one thread. Each causes an event when it begins and when it ends, and appears in
  * {@code status} while it lasts.
  */
-public final class CertificateFaultTracker implements FaultCauseProvider {
+public final class CertificateFaultTracker implements DiagnosticsProvider {
     private final EventSink events;
     private final FaultTracker<String> subjects = new FaultTracker<>();
     private volatile List<CertificateFault> present = List.of();

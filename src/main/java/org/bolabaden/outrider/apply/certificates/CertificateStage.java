@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.proxyfiles.AuxiliaryProxyFileWriter;
+import org.bolabaden.outrider.apply.proxyfiles.RouterAndCertificateWriter;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Stage;
@@ -18,9 +18,9 @@ import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificateSource;
-import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificateStatus;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.FaultCauseProvider;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.files.FileErrorMessages;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
@@ -29,7 +29,7 @@ import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
  * Keeps the certificates of the fleet on this node while {@code certificates:} is set. Without it, the stage has no
  * thread.
  */
-public final class CertificateStage implements Stage, FleetCertificates, FaultCauseProvider {
+public final class CertificateStage implements Stage, FleetCertificates, DiagnosticsProvider {
     private final CertificateSyncWorker.Surroundings context;
     private final Runnable reportListener;
     private final Runnable orderer;
@@ -49,7 +49,7 @@ public final class CertificateStage implements Stage, FleetCertificates, FaultCa
      */
     public CertificateStage(
             PeerCertificateSource peers,
-            AuxiliaryProxyFileWriter files,
+            RouterAndCertificateWriter files,
             Supplier<Optional<Long>> haproxyWorker,
             Runnable reportListener,
             Runnable orderer,
@@ -145,7 +145,7 @@ public final class CertificateStage implements Stage, FleetCertificates, FaultCa
     }
 
     @Override
-    public List<PeerCertificates> peers() {
+    public List<PeerCertificateStatus> peers() {
         return context.peers().all();
     }
 

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.apply.certificates;
 
 import java.util.List;
-import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificateStatus;
 
 /** The certificates of the fleet, as the orderer uses them. Implementations are thread-safe. */
 public interface FleetCertificates {
@@ -9,7 +9,7 @@ public interface FleetCertificates {
     List<CertificateWithKey> held();
 
     /** Returns all configured peers, each with its last report. */
-    List<PeerCertificates> peers();
+    List<PeerCertificateStatus> peers();
 
     /**
      * Adds a new certificate if it is better than the one held. It blocks until the certificate is on disk; proxies and

@@ -96,7 +96,7 @@ final class ImportDirectory {
         pairs.found().forEach(one -> found.put(one, pairs.fileOf(one)));
         refused.keySet().removeIf(this::isUnpacked);
         refused.putAll(pairs.refused());
-        MissingCertificateFinder gaps = new MissingCertificateFinder(directory, texts, pairs);
+        IncompleteImportFinder gaps = new IncompleteImportFinder(directory, texts, pairs);
         gaps.lonelyKeys(refused.keySet())
                 .forEach(file ->
                         refused.put(file, "no certificate in the directory belongs to its key; add the certificate"));

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificateSource;
-import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificateStatus;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -65,7 +65,7 @@ final class PeerCertificateFetcher {
     /** Returns the peers' certificates that this node wants, the best first. */
     private List<Offer> offers(Predicate<CertificateMetadata> worthKeeping, Instant now) {
         return peers.all().stream()
-                .filter(peer -> peer.contact() == PeerCertificates.Contact.UP)
+                .filter(peer -> peer.contact() == PeerCertificateStatus.Contact.UP)
                 .flatMap(peer -> peer.report().stream()
                         .flatMap(report -> report.held().stream())
                         .filter(one -> held.wants(one, now) && worthKeeping.test(one))

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
-import org.bolabaden.outrider.apply.haproxy.sync.ApplierListener;
+import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.apply.haproxy.traffic.PassiveCheckSignal;
 import org.bolabaden.outrider.apply.render.ReloadStrategy;
 
@@ -20,7 +20,7 @@ import org.bolabaden.outrider.apply.render.ReloadStrategy;
  * {@code outrider_haproxy_reloads_total{result}} and the histogram {@code outrider_apply_seconds} (from verdict to
  * proven).
  */
-public final class HaproxyMetrics implements ApplierListener {
+public final class HaproxyMetrics implements ReconcileMetricsListener {
     private final AtomicBoolean up = new AtomicBoolean();
     private final Counter accepted;
     private final Counter refused;

@@ -13,27 +13,27 @@ import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.sessions.BackendSessionCounter;
 import org.bolabaden.outrider.apply.haproxy.sessions.NonPrimarySessionCloser;
-import org.bolabaden.outrider.apply.haproxy.sessions.OldWorkerSweep;
+import org.bolabaden.outrider.apply.haproxy.sessions.OldWorkerLimitEnforcer;
 import org.bolabaden.outrider.apply.haproxy.sessions.PrimarySwitchListener;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
-import org.bolabaden.outrider.apply.haproxy.socket.SocketAccessTracker;
+import org.bolabaden.outrider.apply.haproxy.socket.SocketAdminAccessStatus;
 import org.bolabaden.outrider.apply.haproxy.socket.SocketMisconfiguration;
 import org.bolabaden.outrider.apply.haproxy.socket.StaleSocketDetector;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
-import org.bolabaden.outrider.apply.haproxy.sync.ApplierListener;
+import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
+import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.apply.haproxy.sync.ConfigMismatchWarnings;
 import org.bolabaden.outrider.apply.haproxy.sync.ManagedServices;
 import org.bolabaden.outrider.apply.haproxy.sync.PreviousRunOverrides;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconciliationSnapshot;
-import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
-import org.bolabaden.outrider.apply.haproxy.traffic.ConfiguredBalancing;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
+import org.bolabaden.outrider.apply.haproxy.traffic.BalancingConfigReader;
 import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
 import org.bolabaden.outrider.apply.haproxy.traffic.HaproxyRequestCounter;
 import org.bolabaden.outrider.apply.haproxy.traffic.PassiveChecks;
-import org.bolabaden.outrider.apply.haproxy.traffic.TrafficListener;
+import org.bolabaden.outrider.apply.haproxy.traffic.TrafficCountersListener;
 import org.bolabaden.outrider.apply.haproxy.traffic.TrafficMetrics;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
@@ -42,19 +42,19 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
-import org.bolabaden.outrider.plan.EffectiveBackends;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.FaultCauseProvider;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
 /** The stage that drives one running HAProxy: it applies plans, cuts sessions, and watches HAProxy's counters. */
-public final class HaproxyStage implements Stage, FaultCauseProvider {
+public final class HaproxyStage implements Stage, DiagnosticsProvider {
     private final NonPrimarySessionCloser sessionShutdown;
-    private final RuntimeApplier applier;
+    private final HaproxyPlanApplier applier;
     private final PassiveChecks passiveChecks;
     private final BackendSessionCounter sessions;
     private final Set<ServicesYamlSection> unrendered;
@@ -65,10 +65,10 @@ public final class HaproxyStage implements Stage, FaultCauseProvider {
 
     /** The listeners to what happens in HAProxy. Each is called on a thread of the stage, and must be quick. */
     public record Listeners(
-            ApplierListener applier,
+            ReconcileMetricsListener applier,
             PrimarySwitchListener switches,
-            RuntimeApplier.FirstMeeting meeting,
-            TrafficListener traffic) {}
+            HaproxyPlanApplier.FirstMeeting meeting,
+            TrafficCountersListener traffic) {}
 
     private HaproxyStage(
             String socket, NodeSettings settings, boolean upgraded, EventSink events, Listeners listeners) {
@@ -83,12 +83,12 @@ public final class HaproxyStage implements Stage, FaultCauseProvider {
         RuntimeSocket runtime = rendered || master.isEmpty()
                 ? new RuntimeSocket(socket)
                 : StaleSocketDetector.noticedBy(master.get(), socket);
-        Optional<OldWorkerSweep> sweep = master.filter(
+        Optional<OldWorkerLimitEnforcer> sweep = master.filter(
                         _ -> ours.stream().anyMatch(NodeSettings.Template::isBuiltinOrCopy))
-                .map(reachable -> new OldWorkerSweep(runtime, reachable, events));
+                .map(reachable -> new OldWorkerLimitEnforcer(runtime, reachable, events));
         sessionShutdown = new NonPrimarySessionCloser(
-                runtime, master, sweep, events, listeners.switches(), Clock.systemUTC(), Ticker.SYSTEM);
-        applier = new RuntimeApplier(
+                runtime, master, sweep, events, listeners.switches(), Clock.systemUTC(), ClockAndSleeper.SYSTEM);
+        applier = new HaproxyPlanApplier(
                 runtime,
                 new HaproxyConfigLocator(
                         settings.haproxy().config(),
@@ -98,7 +98,7 @@ public final class HaproxyStage implements Stage, FaultCauseProvider {
                 listeners.applier(),
                 listeners.meeting(),
                 sessionShutdown,
-                Ticker.SYSTEM);
+                ClockAndSleeper.SYSTEM);
         if (settings.haproxy().observed()) {
             applier.onlyObserve();
         }
@@ -134,7 +134,7 @@ public final class HaproxyStage implements Stage, FaultCauseProvider {
     }
 
     /** Returns the applier, which carries plans out and proves reloads. */
-    public RuntimeApplier applier() {
+    public HaproxyPlanApplier applier() {
         return applier;
     }
 
@@ -184,7 +184,7 @@ public final class HaproxyStage implements Stage, FaultCauseProvider {
     @Override
     public List<Cause> causes(Instant now) {
         Optional<Cause> ofSocket =
-                applier.socketFault().filter(this::isMistake).map(fault -> SocketAccessTracker.cause(fault, now));
+                applier.socketFault().filter(this::isMistake).map(fault -> SocketAdminAccessStatus.cause(fault, now));
         // A socket that refuses changes causes differences whose own remedies would not help.
         return ofSocket.map(List::of).orElseGet(() -> differences(now).toList());
     }
@@ -207,14 +207,14 @@ public final class HaproxyStage implements Stage, FaultCauseProvider {
     /** Returns how HAProxy's configuration spreads the service's requests. */
     public PoolBalancingConfig balancing(Service service) {
         return applier.comparison()
-                .map(last -> ConfiguredBalancing.of(service, last))
+                .map(last -> BalancingConfigReader.of(service, last))
                 .orElse(PoolBalancingConfig.BY_REGISTRY);
     }
 
     /** Returns which backends get new sessions from HAProxy. */
-    public EffectiveBackends proxies() {
+    public BackendsReceivingTraffic proxies() {
         return isSilent() && death().isEmpty()
-                ? EffectiveBackends.SILENT
+                ? BackendsReceivingTraffic.SILENT
                 : applier.reading().proxies(onlyProxy);
     }
 

@@ -20,11 +20,11 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.FaultCauseProvider;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * and reloads. Level-triggered: only the latest plan counts, and files are compared every few seconds even when nothing
  * changed. {@link RenderSchedule} decides when.
  */
-public final class OutputStage implements Stage, FaultCauseProvider {
+public final class OutputStage implements Stage, DiagnosticsProvider {
     // After this long, an update of the files counts as stuck. Each of the user's commands may take half a minute, and
     // so may confirming a reload.
     private static final Duration LONGEST_ROUND = Duration.ofMinutes(5);

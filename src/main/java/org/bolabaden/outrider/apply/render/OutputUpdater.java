@@ -26,7 +26,7 @@ import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.FaultCauseProvider;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -48,12 +48,12 @@ public final class OutputUpdater implements AutoCloseable {
     private final Renderer renderer;
     private final OutputStore store;
     private final InstantSource clock;
-    private final OutputBackoff retries = new OutputBackoff();
+    private final OutputRetryBackoff retries = new OutputRetryBackoff();
     private final OutputEvents reports;
     private final RenderedConfigValidator checking;
-    private final List<FaultCauseProvider> causeSources;
+    private final List<DiagnosticsProvider> causeSources;
     private volatile List<Template> current = List.of();
-    private final PreservedConfigMerger completing;
+    private final UserConfigSectionsMerger completing;
     private final RenderDryRun previewing;
     private final ProcessRunner commands;
     private final ParallelValidateCommandRunner validations;
@@ -62,7 +62,7 @@ public final class OutputUpdater implements AutoCloseable {
     private final ProxyReloadCoordinator reloading;
     private final RenderCache renderings;
     private final WorldReadableOutputs exposed;
-    private final ReloadOnlyUpdatePolicy steering;
+    private final SocketlessHaproxyReloadPolicy steering;
 
     /** How an update treats rendered files that a user has edited. */
     public enum Mode {
@@ -125,7 +125,7 @@ public final class OutputUpdater implements AutoCloseable {
             Duration limit) {
         this.renderer = renderer;
         this.renderings = new RenderCache(renderer);
-        this.steering = new ReloadOnlyUpdatePolicy(clock);
+        this.steering = new SocketlessHaproxyReloadPolicy(clock);
         this.store = store;
         this.clock = clock;
         this.reports = new OutputEvents(events, metrics);
@@ -133,10 +133,10 @@ public final class OutputUpdater implements AutoCloseable {
         this.commands = commands;
         this.checking = new RenderedConfigValidator(checks);
         this.causeSources = checks.values().stream()
-                .flatMap(check -> check instanceof FaultCauseProvider source ? Stream.of(source) : Stream.empty())
+                .flatMap(check -> check instanceof DiagnosticsProvider source ? Stream.of(source) : Stream.empty())
                 .toList();
         ValidateCommand validation = new ValidateCommand(commands, limit);
-        this.completing = new PreservedConfigMerger(store, checking);
+        this.completing = new UserConfigSectionsMerger(store, checking);
         this.previewing = new RenderDryRun(renderer, store, completing, checking, validation);
         this.validations = new ParallelValidateCommandRunner(validation, lateVerdict);
         this.writing = new OutputFileWriter(store, reports, clock);

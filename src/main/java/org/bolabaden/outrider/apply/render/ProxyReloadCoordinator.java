@@ -30,7 +30,7 @@ record ProxyReloadCoordinator(
         OutputFileWriter writing,
         OutputStore store,
         OutputEvents reports,
-        OutputBackoff retries,
+        OutputRetryBackoff retries,
         InstantSource clock) {
     private static final int MAX_NAMED = 5;
 

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.render;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.render.check.MissingPrograms;
+import org.bolabaden.outrider.apply.render.check.MissingExecutableCheck;
 import org.bolabaden.outrider.apply.render.check.ValidateCommand;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -21,7 +21,7 @@ public record ReloadCommandRunner(ProcessRunner commands, Duration limit) implem
         if (template.reload().isEmpty()) {
             return new Outcome.Idle("no reload command is configured", true);
         }
-        String name = "the reload command " + MissingPrograms.program(template.reload());
+        String name = "the reload command " + MissingExecutableCheck.program(template.reload());
         long start = System.nanoTime();
         Map<String, String> environment =
                 Map.of("OUTRIDER_OUTPUT", template.output().toString());

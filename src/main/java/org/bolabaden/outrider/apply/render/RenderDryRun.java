@@ -30,7 +30,7 @@ import org.bolabaden.outrider.support.files.ScratchDirectory;
 record RenderDryRun(
         Renderer renderer,
         OutputStore store,
-        PreservedConfigMerger completing,
+        UserConfigSectionsMerger completing,
         RenderedConfigValidator checking,
         ValidateCommand validation) {
     List<RenderPreview> preview(List<Template> templates, Function<Template, TemplateModel> models) {

@@ -30,7 +30,7 @@ record RenderedFileCommitter(
         OutputFileWriter writing,
         OutputStore store,
         OutputEvents reports,
-        OutputBackoff retries,
+        OutputRetryBackoff retries,
         InstantSource clock,
         BooleanSupplier stopped) {
     /**

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
@@ -33,7 +33,7 @@ record AccessRestrictedTcpRouters(TraefikConfig config, Set<String> ours) {
 
     private Optional<String> guard(Router router) {
         Optional<String> middleware =
-                RequestChainResolver.flatten(Protocol.TCP, config.tcp().middlewares(), router.middlewares()).stream()
+                RouterChainResolver.flatten(Protocol.TCP, config.tcp().middlewares(), router.middlewares()).stream()
                         .filter(Middleware::guards)
                         .map(one -> "the middleware " + one.name())
                         .findFirst();

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
-import org.bolabaden.outrider.fleet.traefik.model.TlsSafeEntryPoints;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPointsForTlsRouters;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
 /**
@@ -82,7 +82,7 @@ record EntryPointDefaults(
      */
     private static List<String> secure(TraefikConfig config, NodeSettings.Traefik settings) {
         List<String> known = Stream.concat(
-                        settings.httpsEntryPoint().stream(), TlsSafeEntryPoints.servingHttps(config).stream())
+                        settings.httpsEntryPoint().stream(), EntryPointsForTlsRouters.servingHttps(config).stream())
                 .distinct()
                 .toList();
         boolean plainTcp = config.tcp().routers().values().stream()
@@ -90,7 +90,7 @@ record EntryPointDefaults(
         if (config.entryPoints().isEmpty() && settings.httpsEntryPoint().isEmpty() && !plainTcp) {
             return List.of();
         }
-        return known.isEmpty() && plainTcp ? List.of(TlsSafeEntryPoints.USUAL) : known;
+        return known.isEmpty() && plainTcp ? List.of(EntryPointsForTlsRouters.USUAL) : known;
     }
 
     /** Returns a copy with the TLS settings that the entry points had when Traefik last answered. */

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.traefik.UserDefinedRouter.Overlap;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
+import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
 
 /**
  * Lifts a service's routers above a catch-all that comes first by mistake. Users write {@code priority: 0} to put a
@@ -58,7 +58,7 @@ final class PriorityAboveCatchAll {
         return discovered.stream().anyMatch(pattern -> pattern.takes(host))
                 || others.stream()
                         .anyMatch(router -> isPassed(router.priority(), rank)
-                                && router.rule().reach(host) != RuleCoverage.NOTHING);
+                                && router.rule().reach(host) != RuleHostCoverage.NOTHING);
     }
 
     // The router for static files stands one above the floor.

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.model.HostRuleStyleSelector;
+import org.bolabaden.outrider.apply.render.model.HostMatcherSyntaxSelector;
 import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
 import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan.OfService;
 import org.bolabaden.outrider.apply.render.model.TraefikRules;
@@ -24,7 +24,7 @@ import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
+import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -106,7 +106,7 @@ final class RouterPlanner {
             UserTraefikConfiguration existing,
             List<UserDefinedRouter> before) {
         RouterPlanner planner = new RouterPlanner(settings, existing, before, services);
-        HostRuleStyleSelector forms = new HostRuleStyleSelector(
+        HostMatcherSyntaxSelector forms = new HostMatcherSyntaxSelector(
                 existing.entrances().tls(), existing.version().or(settings::version));
         RouterTlsOptionsPlanner tls = new RouterTlsOptionsPlanner(existing, forms, settings, planner.notes::add);
         Map<ServiceName, OfService> routers = new HashMap<>();
@@ -162,7 +162,7 @@ final class RouterPlanner {
      */
     private Stream<UserDefinedRouter> at(String host) {
         return Stream.concat(byHost.getOrDefault(host, List.of()).stream(), wildcardRouters.stream())
-                .filter(router -> router.rule().reach(host) != RuleCoverage.NOTHING)
+                .filter(router -> router.rule().reach(host) != RuleHostCoverage.NOTHING)
                 .filter(router -> !router.takesEveryHost() || (router.isCatchAll() && isGuard(router)));
     }
 
@@ -176,9 +176,9 @@ final class RouterPlanner {
 
     private OfService of(Service service) {
         Set<String> hosts = hosts(service);
-        Map<UserDefinedRouter, RuleCoverage> taking = new LinkedHashMap<>();
+        Map<UserDefinedRouter, RuleHostCoverage> taking = new LinkedHashMap<>();
         for (String host : hosts) {
-            at(host).forEach(router -> taking.merge(router, router.rule().reach(host), RuleCoverage::or));
+            at(host).forEach(router -> taking.merge(router, router.rule().reach(host), RuleHostCoverage::or));
         }
         List<String> middlewares = Stream.concat(
                         settings.middlewares().stream(),
@@ -200,7 +200,7 @@ final class RouterPlanner {
             return rankedRouters(service, hosts, taking.keySet(), List.of(), middlewares, !login);
         }
         boolean open = taking.entrySet().stream()
-                .anyMatch(entry -> entry.getValue() == RuleCoverage.ALL
+                .anyMatch(entry -> entry.getValue() == RuleHostCoverage.ALL
                         && entry.getKey().present()
                         && !isGuard(entry.getKey())
                         && !existing.redirects(entry.getKey().middlewares()));
@@ -210,7 +210,7 @@ final class RouterPlanner {
                 .findFirst()
                 .or(() -> siblings(hosts)
                         .flatMap(host -> at(host).filter(router ->
-                                isGuard(router) && router.rule().reach(host) == RuleCoverage.ALL))
+                                isGuard(router) && router.rule().reach(host) == RuleHostCoverage.ALL))
                         .findFirst());
         if (guard.isPresent()) {
             return held(service, guard.get(), false);
@@ -224,10 +224,10 @@ final class RouterPlanner {
      * a condition such as the client's address, unless it redirects or an unguarded router serves the whole host anyway
      * ({@code open}).
      */
-    private boolean guardsAll(UserDefinedRouter router, RuleCoverage reach, boolean open) {
+    private boolean guardsAll(UserDefinedRouter router, RuleHostCoverage reach, boolean open) {
         boolean guard = isGuard(router);
-        return (guard && reach == RuleCoverage.ALL)
-                || (reach == RuleCoverage.SOME && !open && !existing.redirects(router.middlewares()))
+        return (guard && reach == RuleHostCoverage.ALL)
+                || (reach == RuleHostCoverage.SOME && !open && !existing.redirects(router.middlewares()))
                 || (guard && !isExcludable(router));
     }
 
@@ -236,7 +236,7 @@ final class RouterPlanner {
     }
 
     private OfService beside(
-            Service service, Set<String> hosts, Map<UserDefinedRouter, RuleCoverage> taking, List<String> middlewares) {
+            Service service, Set<String> hosts, Map<UserDefinedRouter, RuleHostCoverage> taking, List<String> middlewares) {
         List<UserDefinedRouter> guarding =
                 taking.keySet().stream().filter(this::isGuard).toList();
         guarding.forEach(this::remember);

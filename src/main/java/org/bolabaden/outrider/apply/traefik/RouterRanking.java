@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
 import org.bolabaden.outrider.apply.traefik.RouterPlanner.Note;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
+import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
 
 /**
  * Decides the priority of a service's routers among the user's.
@@ -105,7 +105,7 @@ record RouterRanking(
     }
 
     private boolean takesAll(UserDefinedRouter router) {
-        return hosts.stream().anyMatch(host -> router.rule().reach(host) == RuleCoverage.ALL);
+        return hosts.stream().anyMatch(host -> router.rule().reach(host) == RuleHostCoverage.ALL);
     }
 
     private void note(boolean held, String text) {

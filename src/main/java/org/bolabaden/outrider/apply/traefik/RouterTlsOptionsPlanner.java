@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.traefik;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.apply.render.model.HostRuleStyleSelector;
+import org.bolabaden.outrider.apply.render.model.HostMatcherSyntaxSelector;
 import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan.OfService;
 import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan.Patterns;
 import org.bolabaden.outrider.apply.render.model.TraefikRules;
@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.values.HostPattern;
  */
 record RouterTlsOptionsPlanner(
         UserTraefikConfiguration around,
-        HostRuleStyleSelector forms,
+        HostMatcherSyntaxSelector forms,
         NodeSettings.Traefik settings,
         Consumer<Note> notes) {
     OfService complete(Service service, OfService planned) {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
+import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
 
 /** Finds the sites of services.yaml whose rendered routers rank below a catch-all. Pure. */
 final class ShadowedSites {
@@ -60,11 +60,11 @@ final class ShadowedSites {
     private List<UserDefinedRouter> routersOf(String host) {
         List<UserDefinedRouter> named = byHost.getOrDefault(host, List.of());
         List<UserDefinedRouter> some = Stream.concat(named.stream(), byPattern.stream())
-                .filter(router -> router.rule().reach(host) != RuleCoverage.NOTHING)
+                .filter(router -> router.rule().reach(host) != RuleHostCoverage.NOTHING)
                 .filter(router -> named.isEmpty() || router.priority() > RouterPlanner.LAST)
                 .toList();
         List<UserDefinedRouter> whole = some.stream()
-                .filter(router -> router.rule().reach(host) == RuleCoverage.ALL)
+                .filter(router -> router.rule().reach(host) == RuleHostCoverage.ALL)
                 .toList();
         return whole.isEmpty() ? some : whole;
     }

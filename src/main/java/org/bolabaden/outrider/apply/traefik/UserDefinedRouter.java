@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
+import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
 
 /**
  * A router of the user's, as the planner sees it and remembers it.
@@ -85,12 +85,12 @@ public record UserDefinedRouter(
     }
 
     boolean takesEveryHost() {
-        return rule.reachOfAnyHost() != RuleCoverage.NOTHING;
+        return rule.reachOfAnyHost() != RuleHostCoverage.NOTHING;
     }
 
     /** Returns true if the router takes all requests for all hosts. */
     boolean isCatchAll() {
-        return rule.reachOfAnyHost() == RuleCoverage.ALL;
+        return rule.reachOfAnyHost() == RuleHostCoverage.ALL;
     }
 
     /**

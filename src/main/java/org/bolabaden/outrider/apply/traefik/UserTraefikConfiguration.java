@@ -17,7 +17,7 @@ import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
 /**
@@ -60,7 +60,7 @@ public record UserTraefikConfiguration(
         return new UserTraefikConfiguration(
                 version,
                 config.oldRules(),
-                UserRouterFlattener.of(config, settings),
+                NestedRouterFlattener.of(config, settings),
                 config.http().middlewares(),
                 all,
                 EntryPointDefaults.of(config, settings),
@@ -115,7 +115,7 @@ public record UserTraefikConfiguration(
 
     /** Returns true if one of these middlewares, or a part of one, may keep a client out. */
     public boolean guards(List<String> names) {
-        return RequestChainResolver.flatten(Protocol.HTTP, middlewares, names).stream()
+        return RouterChainResolver.flatten(Protocol.HTTP, middlewares, names).stream()
                 .anyMatch(Middleware::guards);
     }
 

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.report.api.json.DiscoveredJson;
+import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
 
 /**
@@ -59,7 +59,7 @@ record RedeployAffectedBackends(
     static RedeployAffectedBackends find(
             String name,
             List<ServiceJson.Service> services,
-            List<DiscoveredJson.Application> applications,
+            List<DiscoveredRoutesJson.Application> applications,
             LeftoverDrains left)
             throws IOException {
         List<Candidate> all = candidates(services, applications);
@@ -99,10 +99,10 @@ record RedeployAffectedBackends(
     }
 
     private static List<Candidate> candidates(
-            List<ServiceJson.Service> services, List<DiscoveredJson.Application> applications) {
+            List<ServiceJson.Service> services, List<DiscoveredRoutesJson.Application> applications) {
         List<Candidate> all = new ArrayList<>();
         Set<String> taken = new TreeSet<>();
-        for (DiscoveredJson.Application application : applications) {
+        for (DiscoveredRoutesJson.Application application : applications) {
             List<String> names = new ArrayList<>(application.services());
             names.add(application.name());
             application.routers().forEach(router -> names.addAll(List.of(router, router.replaceFirst("@.*", ""))));

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
-import org.bolabaden.outrider.report.api.json.DiscoveredJson;
+import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +61,7 @@ public final class RedeployCommand extends BaseCommand {
         RedeployAffectedBackends target = RedeployAffectedBackends.find(
                 name,
                 sidecar.list("/api/v1/services", ServiceJson.Service.class),
-                sidecar.get("/api/v1/discovered", DiscoveredJson.Discovered.class)
+                sidecar.get("/api/v1/discovered", DiscoveredRoutesJson.Discovered.class)
                         .applications(),
                 LeftoverDrains.of(sidecar.list("/api/v1/drains", DrainsJson.Drain.class), settings.node()));
         List<String> alone = target.alone();

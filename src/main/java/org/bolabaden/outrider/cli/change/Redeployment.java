@@ -77,7 +77,7 @@ final class Redeployment {
 
     /** Runs the redeployment and returns the exit code. */
     int run(List<String> command, String typed) throws Exception {
-        try (GracefulExit end = new GracefulExit()) {
+        try (CleanupShutdownHook end = new CleanupShutdownHook()) {
             try {
                 drain();
                 return replace(command, typed);

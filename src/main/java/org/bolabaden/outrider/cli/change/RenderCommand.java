@@ -5,7 +5,7 @@ import org.bolabaden.outrider.apply.render.OutputUpdater;
 import org.bolabaden.outrider.apply.render.RenderPreview;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
-import org.bolabaden.outrider.cli.offline.OfflinePlan;
+import org.bolabaden.outrider.cli.offline.CliComputedRoutingPlan;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import picocli.CommandLine.Command;
@@ -64,7 +64,7 @@ public final class RenderCommand extends JsonOutputBaseCommand {
 
     private int preview(Terminal terminal) throws Exception {
         List<RenderPreview> previews = ProgressSpinner.during(terminal, "rendering and checking", () -> {
-            OfflinePlan offline = OfflinePlan.load(files());
+            CliComputedRoutingPlan offline = CliComputedRoutingPlan.load(files());
             offline.shrunk().ifPresent(line -> terminal.remark("warning: " + line));
             return offline.previews();
         });
@@ -77,8 +77,8 @@ public final class RenderCommand extends JsonOutputBaseCommand {
         return previews.stream().allMatch(preview -> preview.problems().isEmpty()) ? exit : BAD_USAGE;
     }
 
-    private OfflinePlan.Delivery delivery() throws Exception {
-        OfflinePlan offline = OfflinePlan.load(files());
+    private CliComputedRoutingPlan.Delivery delivery() throws Exception {
+        CliComputedRoutingPlan offline = CliComputedRoutingPlan.load(files());
         boolean shrinks =
                 allowShrink || (force && !overwrite && offline.shrunk().isPresent() && !holdsFiles(offline));
         boolean overwrites = overwrite || (force && !shrinks);
@@ -86,7 +86,7 @@ public final class RenderCommand extends JsonOutputBaseCommand {
                 .delivery(overwrites ? OutputUpdater.Mode.FORCE : OutputUpdater.Mode.NORMAL);
     }
 
-    private static boolean holdsFiles(OfflinePlan offline) {
+    private static boolean holdsFiles(CliComputedRoutingPlan offline) {
         return offline.previews().stream().anyMatch(preview -> preview.held().isPresent());
     }
 }

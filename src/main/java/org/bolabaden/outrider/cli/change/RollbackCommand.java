@@ -7,8 +7,8 @@ import org.bolabaden.outrider.apply.render.OutputUpdater;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.offline.LoadedConfiguration;
-import org.bolabaden.outrider.cli.offline.OfflinePlan;
-import org.bolabaden.outrider.cli.offline.RunningSidecarOptions;
+import org.bolabaden.outrider.cli.offline.CliComputedRoutingPlan;
+import org.bolabaden.outrider.cli.offline.SidecarHaproxySocketLookup;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -45,7 +45,7 @@ public final class RollbackCommand extends JsonOutputBaseCommand {
     @Override
     public Integer call() throws Exception {
         Terminal terminal = terminal();
-        ConfigurationDirectory files = RunningSidecarOptions.addedTo(files());
+        ConfigurationDirectory files = SidecarHaproxySocketLookup.addedTo(files());
         NodeSettings settings = files.settings();
         RegistryHistory history = new RegistryHistory(
                 files,
@@ -73,7 +73,7 @@ public final class RollbackCommand extends JsonOutputBaseCommand {
                     .orElseThrow(() ->
                             new IllegalStateException("the version chosen for the rollback is no longer in state_dir"))
                     .registry();
-            OfflinePlan offline = OfflinePlan.of(new LoadedConfiguration(settings, pinned));
+            CliComputedRoutingPlan offline = CliComputedRoutingPlan.of(new LoadedConfiguration(settings, pinned));
             return printer.print(ProgressSpinner.during(
                     terminal, "rendering, checking and reloading", () -> offline.delivery(OutputUpdater.Mode.NORMAL)));
         }

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.cli.demo.NodeStatusReader.Weights;
-import org.bolabaden.outrider.cli.demo.TourWait.MissedException;
+import org.bolabaden.outrider.cli.demo.TourConditionWaiter.MissedException;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /** Slows the first node's backend down, and times the witness' visitors before that, until its weight falls, and afterwards. */
@@ -20,7 +20,7 @@ final class SlowBackendStep {
 
     private final RunningDemo demo;
     private final NodeStatusReader witness;
-    private final TourWait wait;
+    private final TourConditionWaiter wait;
     private final Consumer<String> tell;
     private final DemoNode victim;
     private final DemoNode other;
@@ -28,7 +28,7 @@ final class SlowBackendStep {
     /** The fallen weight in HAProxy, and the metric with the same number. Not every step of a weight has an event. */
     private record Evidence(Weights weights, String event, String metric) {}
 
-    SlowBackendStep(RunningDemo demo, NodeStatusReader witness, TourWait wait, Consumer<String> tell) {
+    SlowBackendStep(RunningDemo demo, NodeStatusReader witness, TourConditionWaiter wait, Consumer<String> tell) {
         this.demo = demo;
         this.witness = witness;
         this.wait = wait;

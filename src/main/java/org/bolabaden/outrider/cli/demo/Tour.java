@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.bolabaden.outrider.cli.demo.TourWait.MissedException;
+import org.bolabaden.outrider.cli.demo.TourConditionWaiter.MissedException;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -19,7 +19,7 @@ final class Tour {
 
     private final RunningDemo demo;
     private final DemoOutput out;
-    private final TourWait wait;
+    private final TourConditionWaiter wait;
     private final DemoNode victim;
     private final NodeStatusReader witness;
     private int steps;
@@ -32,7 +32,7 @@ final class Tour {
     Tour(RunningDemo demo, DemoOutput out, Deadline end) {
         this.demo = demo;
         this.out = out;
-        wait = new TourWait(end);
+        wait = new TourConditionWaiter(end);
         victim = demo.nodes().getFirst();
         witness = new NodeStatusReader(demo.nodes().getLast());
     }

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.cli.offline.CurrentDrainsLoader;
 import org.bolabaden.outrider.cli.offline.LoadedConfiguration;
 import org.bolabaden.outrider.cli.offline.OneShotHealthCheck;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.cli.text.ContainerConnectionHint;
+import org.bolabaden.outrider.cli.text.ConnectFromContainerHint;
 import org.bolabaden.outrider.cli.text.DiscoveredRouteText;
 import org.bolabaden.outrider.cli.text.RedisPrimaryText;
 import org.bolabaden.outrider.cli.text.RequestTraceText;
@@ -31,7 +31,7 @@ import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.RiseFallThresholds;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
-import org.bolabaden.outrider.plan.EffectiveBackends;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.api.json.BackendTrafficDetails;
 import org.bolabaden.outrider.report.api.json.NameJson;
@@ -111,7 +111,7 @@ public final class ExplainCommand extends JsonOutputBaseCommand {
         return ServiceJson.service(
                 Objects.requireNonNull(plan.services().get(service.name())),
                 health,
-                EffectiveBackends.Served.AS_PLANNED,
+                BackendsReceivingTraffic.Served.AS_PLANNED,
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -150,7 +150,7 @@ public final class ExplainCommand extends JsonOutputBaseCommand {
         RedisPrimaryText.explain(terminal, service);
         service.fromContainers().ifPresent(access -> {
             out.println(terminal.strong("From a container on any node:"));
-            ContainerConnectionHint.print(terminal, access);
+            ConnectFromContainerHint.print(terminal, access);
         });
     }
 

@@ -17,21 +17,21 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckSuggestions;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.apply.haproxy.socket.SocketAccessTracker;
+import org.bolabaden.outrider.apply.haproxy.socket.SocketAdminAccessStatus;
 import org.bolabaden.outrider.apply.render.RenderPreview;
-import org.bolabaden.outrider.apply.render.check.MissingPrograms;
+import org.bolabaden.outrider.apply.render.check.MissingExecutableCheck;
 import org.bolabaden.outrider.apply.render.model.BasicAuthFile;
 import org.bolabaden.outrider.apply.render.model.RateLimitWarnings;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
+import org.bolabaden.outrider.apply.traefik.TraefikSnapshotRouterPlanner;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.GettingStartedHint;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.command.UnsafeProxyReleases;
 import org.bolabaden.outrider.cli.offline.BackendHealthSnapshot;
-import org.bolabaden.outrider.cli.offline.OfflinePlan;
-import org.bolabaden.outrider.cli.offline.RunningSidecarOptions;
+import org.bolabaden.outrider.cli.offline.CliComputedRoutingPlan;
+import org.bolabaden.outrider.cli.offline.SidecarHaproxySocketLookup;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigFileKind;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -74,7 +74,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
     public Integer call() throws Exception {
         Path where = given != null ? given : configOption();
         ConfigurationDirectory named = LintPathResolver.of(where, configOption());
-        ConfigurationDirectory files = where.equals(configOption()) ? RunningSidecarOptions.addedTo(named) : named;
+        ConfigurationDirectory files = where.equals(configOption()) ? SidecarHaproxySocketLookup.addedTo(named) : named;
         List<Registry> read = new ArrayList<>();
         List<ConfigurationError> errors = new ArrayList<>(files.lint(read::add));
         if (errors.isEmpty()) {
@@ -134,18 +134,18 @@ public final class LintCommand extends JsonOutputBaseCommand {
                     + (pulled
                             ? "no commit was fetched from the git repository yet; 'outrider run' fetches it"
                             : settings.source() + " does not exist")));
-            warn(PermissionAudit.lines(where, files, settings, Registry.EMPTY));
+            warn(InsecureAccessAudit.lines(where, files, settings, Registry.EMPTY));
             return List.of();
         }
         List<Template> templates = settings.templates().stream()
                 .filter(template -> isHere(where, template))
                 .toList();
-        MissingPrograms.of(settings.templates(), System.getenv().getOrDefault("PATH", ""))
+        MissingExecutableCheck.of(settings.templates(), System.getenv().getOrDefault("PATH", ""))
                 .forEach(terminal()::remark);
-        warn(MissingPrograms.ofTraefik(settings.templates(), System.getenv().getOrDefault("PATH", "")));
+        warn(MissingExecutableCheck.ofTraefik(settings.templates(), System.getenv().getOrDefault("PATH", "")));
         Registry registry = fetched.get();
         warn(
-                OfflinePlan.shrunk(settings, registry, new RegistryHistory(files, settings.stateDir(), event -> {}))
+                CliComputedRoutingPlan.shrunk(settings, registry, new RegistryHistory(files, settings.stateDir(), event -> {}))
                         .stream()
                         .toList());
         warn(ConfigurationWarnings.of(settings, registry));
@@ -159,7 +159,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
         warn(haproxy.map(actual ->
                         HealthCheckSuggestions.of(actual, registry.services().values()))
                 .orElse(List.of()));
-        warn(PermissionAudit.lines(where, files, settings, registry));
+        warn(InsecureAccessAudit.lines(where, files, settings, registry));
         warn(PasswordlessSentinelCheck.lines(registry));
         warn(PublicTcpPortCheck.lines(settings, registry));
         warn(SecretFileLintCheck.lines(settings, registry));
@@ -168,7 +168,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
                         + " merge them, then delete the copy")
                 .toList());
         Plan plan = BackendHealthSnapshot.of(registry, Optional.empty()).plan(settings, registry, Drains.NONE);
-        LiveRouterPlanner traefik = LiveRouterPlanner.asked(settings);
+        TraefikSnapshotRouterPlanner traefik = TraefikSnapshotRouterPlanner.asked(settings);
         Function<Template, TemplateModel> models = TemplateModelBuilder.of(settings, registry.version(), plan, traefik);
         warn(traefik.notes());
         templates.stream()
@@ -225,7 +225,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
             return List.of();
         }
         Optional<String> level = haproxy.flatMap(actual ->
-                SocketAccessTracker.levelWarning(new RuntimeSocket(socket.get(), HAPROXY_DEADLINE), actual.worker()));
+                SocketAdminAccessStatus.levelWarning(new RuntimeSocket(socket.get(), HAPROXY_DEADLINE), actual.worker()));
         return level.map(List::of).orElseGet(() -> socketCauses(settings, socket.get()));
     }
 
@@ -248,7 +248,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
     }
 
     /** Returns a warning for the running HAProxy and for the running Traefik if its release is unsafe. */
-    private static List<String> releaseWarnings(Optional<ActualState> haproxy, LiveRouterPlanner traefik) {
+    private static List<String> releaseWarnings(Optional<ActualState> haproxy, TraefikSnapshotRouterPlanner traefik) {
         UnsafeProxyReleases known = UnsafeProxyReleases.read();
         return Stream.of(
                         haproxy.flatMap(

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.sidecar.SidecarLaunchInputs;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
-import org.bolabaden.outrider.support.process.Signals;
+import org.bolabaden.outrider.support.process.ReloadSignalHandler;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -58,7 +58,7 @@ public final class RunCommand extends BaseCommand {
 
     @Override
     public Integer call() throws Exception {
-        Signals signals = Signals.takeOver();
+        ReloadSignalHandler signals = ReloadSignalHandler.takeOver();
         ConfigurationDirectory files = UserStateDirectory.ifNeeded(withOptions(files()), System.getenv());
         NodeSettings settings = files.settings();
         if (files.isEmpty()
@@ -141,7 +141,7 @@ public final class RunCommand extends BaseCommand {
     }
 
     private int run(
-            ConfigurationDirectory files, NodeSettings settings, Signals signals, BooleanSupplier stopRequested) {
+            ConfigurationDirectory files, NodeSettings settings, ReloadSignalHandler signals, BooleanSupplier stopRequested) {
         int[] exit = {FINE};
         BiConsumer<Integer, Throwable> ended = (code, failure) -> {
             exit[0] = failure == null ? code : BAD_USAGE;

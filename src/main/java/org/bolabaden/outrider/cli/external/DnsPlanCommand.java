@@ -38,7 +38,7 @@ final class DnsPlanCommand extends JsonOutputBaseCommand {
                         "watcher.yaml has no 'dns:' section, so this node manages no DNS records"));
         boolean drained = isDrained(files, settings);
         DnsStatus status = ProgressSpinner.during(terminal(), "reading the zone", () -> {
-            try (CommandVertx vertx = new CommandVertx()) {
+            try (CliVertxInstance vertx = new CliVertxInstance()) {
                 return ZoneChangePreview.of(
                         dns,
                         settings.node().value(),

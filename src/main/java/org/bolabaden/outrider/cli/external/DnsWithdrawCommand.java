@@ -31,7 +31,7 @@ final class DnsWithdrawCommand extends BaseCommand {
             throw misused(node + " is this node; use 'outrider drain' to withdraw its own DNS records");
         }
         List<ZoneRecord> left;
-        try (CommandVertx vertx = new CommandVertx()) {
+        try (CliVertxInstance vertx = new CliVertxInstance()) {
             left = new RemovedNodeCleanup(node, this::tell)
                     .withdraw(dns, settings.node().value(), System.getenv(), vertx.vertx());
         }

@@ -72,7 +72,7 @@ public final class NotifyCommand extends JsonOutputBaseCommand {
     /** Sends the test messages one at a time, so that a user who watches a phone can tell which receiver delivered. */
     private Map<NotificationReceiver, DeliveryOutcome> deliver(
             NodeSettings settings, List<NotificationReceiver> receivers) throws Exception {
-        try (CommandVertx vertx = new CommandVertx()) {
+        try (CliVertxInstance vertx = new CliVertxInstance()) {
             MessageSender sender = new MessageSender(vertx.vertx());
             Map<NotificationReceiver, DeliveryOutcome> outcomes = new LinkedHashMap<>();
             for (NotificationReceiver receiver : receivers) {

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult;
 import org.bolabaden.outrider.cli.importing.haproxy.HaproxyConfigImporter;
-import org.bolabaden.outrider.cli.importing.traefik.TraefikSource;
+import org.bolabaden.outrider.cli.importing.traefik.TraefikConfigSource;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
@@ -32,7 +32,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 public record ImportSources(
         List<ImportResult> found,
         List<TraefikConfigTree> statics,
-        List<TraefikSource> dynamics,
+        List<TraefikConfigSource> dynamics,
         List<SourceFile> others) {
     private static final Pattern HAPROXY = Pattern.compile("(?m)^[ \\t]*(frontend|listen|backend)[ \\t]+[^\\s:=]");
     private static final Pattern COMPOSE = Pattern.compile("(?m)^services:");
@@ -87,10 +87,10 @@ public record ImportSources(
                     .toList();
             statics.add(new TraefikConfigTree(all.deepCopy().without(dynamic)));
             if (!dynamic.isEmpty()) {
-                dynamics.add(TraefikSource.ofFile(name, new TraefikConfigTree(all.retain(dynamic))));
+                dynamics.add(TraefikConfigSource.ofFile(name, new TraefikConfigTree(all.retain(dynamic))));
             }
         } else {
-            dynamics.add(TraefikSource.ofFile(name, tree));
+            dynamics.add(TraefikConfigSource.ofFile(name, tree));
         }
     }
 

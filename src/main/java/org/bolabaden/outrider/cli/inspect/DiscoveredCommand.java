@@ -7,9 +7,9 @@ import java.util.Objects;
 import org.bolabaden.outrider.cli.client.Json;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.cli.text.ContainerConnectionHint;
+import org.bolabaden.outrider.cli.text.ConnectFromContainerHint;
 import org.bolabaden.outrider.cli.text.DiscoveredRouteText;
-import org.bolabaden.outrider.report.api.json.DiscoveredJson;
+import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -30,7 +30,7 @@ public final class DiscoveredCommand extends JsonOutputBaseCommand {
     @Override
     public Integer call() throws Exception {
         JsonNode response = sidecar().get("/api/v1/discovered");
-        DiscoveredJson.Discovered all = Json.read(response, DiscoveredJson.Discovered.class);
+        DiscoveredRoutesJson.Discovered all = Json.read(response, DiscoveredRoutesJson.Discovered.class);
         LabelsVersusYamlDiff differences = new LabelsVersusYamlDiff(all);
         boolean well = all.fault().isEmpty() && !(diff && !differences.isNone());
         return tell(response, well, terminal -> {
@@ -49,16 +49,16 @@ public final class DiscoveredCommand extends JsonOutputBaseCommand {
         });
     }
 
-    private static void print(Terminal terminal, DiscoveredJson.Discovered all) {
+    private static void print(Terminal terminal, DiscoveredRoutesJson.Discovered all) {
         PrintWriter out = terminal.out();
         all.routes()
                 .forEach(route -> out.printf(
                         "%s  %s%n",
                         terminal.strong("%-36s".formatted(route.service())), DiscoveredRouteText.origin(route)));
         // A sidecar of an earlier release reports neither passthrough routes nor ports.
-        List<DiscoveredJson.Passed> passed = Objects.requireNonNullElse(all.passed(), List.of());
-        List<DiscoveredJson.Port> ports = Objects.requireNonNullElse(all.ports(), List.of());
-        if (all.routes().isEmpty() && passed.isEmpty() && ports.stream().noneMatch(DiscoveredJson.Port::labelled)) {
+        List<DiscoveredRoutesJson.Passed> passed = Objects.requireNonNullElse(all.passed(), List.of());
+        List<DiscoveredRoutesJson.Port> ports = Objects.requireNonNullElse(all.ports(), List.of());
+        if (all.routes().isEmpty() && passed.isEmpty() && ports.stream().noneMatch(DiscoveredRoutesJson.Port::labelled)) {
             terminal.say("no node has a route from container labels");
         }
         printPassed(terminal, passed);
@@ -75,7 +75,7 @@ public final class DiscoveredCommand extends JsonOutputBaseCommand {
         printHops(terminal, Objects.requireNonNullElse(all.hops(), List.of()));
     }
 
-    private static void printPassed(Terminal terminal, List<DiscoveredJson.Passed> passed) {
+    private static void printPassed(Terminal terminal, List<DiscoveredRoutesJson.Passed> passed) {
         if (!passed.isEmpty()) {
             terminal.out().printf("%nTLS passthrough:%n");
         }
@@ -95,11 +95,11 @@ public final class DiscoveredCommand extends JsonOutputBaseCommand {
         });
     }
 
-    private static void printPorts(Terminal terminal, List<DiscoveredJson.Port> ports) {
+    private static void printPorts(Terminal terminal, List<DiscoveredRoutesJson.Port> ports) {
         if (!ports.isEmpty()) {
             terminal.out().printf("%nFleet-wide TCP services:%n");
         }
-        for (DiscoveredJson.Port port : ports) {
+        for (DiscoveredRoutesJson.Port port : ports) {
             terminal.out()
                     .printf(
                             "%s  runs on %s, defined by %s%s%s%n",
@@ -108,11 +108,11 @@ public final class DiscoveredCommand extends JsonOutputBaseCommand {
                             port.labelled() ? "outrider.tcp" : "services.yaml",
                             port.copies().map(word -> ", " + word).orElse(""),
                             port.publicPort() ? ", public at port " + port.port() : "");
-            ContainerConnectionHint.print(terminal, port.fromContainers());
+            ConnectFromContainerHint.print(terminal, port.fromContainers());
         }
     }
 
-    private static void printUnserved(Terminal terminal, List<DiscoveredJson.Refused> unserved) {
+    private static void printUnserved(Terminal terminal, List<DiscoveredRoutesJson.Refused> unserved) {
         if (!unserved.isEmpty()) {
             terminal.out().printf("%nOther nodes' routes that this node does not serve:%n");
         }
@@ -123,7 +123,7 @@ public final class DiscoveredCommand extends JsonOutputBaseCommand {
         });
     }
 
-    private static void printHops(Terminal terminal, List<DiscoveredJson.Hop> hops) {
+    private static void printHops(Terminal terminal, List<DiscoveredRoutesJson.Hop> hops) {
         if (!hops.isEmpty()) {
             terminal.out().printf("%nHow this node forwards requests to the other nodes:%n");
         }

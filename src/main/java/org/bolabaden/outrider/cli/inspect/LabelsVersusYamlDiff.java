@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.report.api.json.DiscoveredJson;
-import org.bolabaden.outrider.report.api.json.DiscoveredJson.Written;
+import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson;
+import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson.Written;
 
 /** Compares the services in services.yaml with those in container labels. */
-record LabelsVersusYamlDiff(DiscoveredJson.Discovered all) {
+record LabelsVersusYamlDiff(DiscoveredRoutesJson.Discovered all) {
     /** Returns whether services.yaml and the labels agree on every host name. */
     boolean isNone() {
         return all.routes().isEmpty() && all.written().stream().allMatch(LabelsVersusYamlDiff::isSame);

@@ -74,7 +74,7 @@ public final class SimulateCommand extends JsonOutputBaseCommand {
         if (!json() && !known.fromSidecar()) {
             terminal().remark("no sidecar runs here, so all other backends count as healthy");
         }
-        Set<ServiceName> readOnly = MinReplicasCheck.unmet(sidecar, registry, verdicts);
+        Set<ServiceName> readOnly = RedisMinReplicasCheck.unmet(sidecar, registry, verdicts);
         return tell(
                 json(now, then, readOnly),
                 readOnly.isEmpty()

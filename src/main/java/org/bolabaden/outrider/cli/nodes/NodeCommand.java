@@ -17,8 +17,8 @@ import picocli.CommandLine.Command;
             NodeEraseCommand.class,
             NodeStateCommand.class,
             NodeFaultsCommand.class,
-            SettingsFilesCommand.Translate.class,
-            SettingsFilesCommand.Review.class,
+            ApplySettingsStepCommand.Translate.class,
+            ApplySettingsStepCommand.Review.class,
             YamlFilterCommand.Keys.class,
             YamlFilterCommand.Publish.class,
             YamlFilterCommand.Readdress.class

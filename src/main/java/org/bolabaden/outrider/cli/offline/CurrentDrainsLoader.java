@@ -11,7 +11,7 @@ import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainFile;
 import org.bolabaden.outrider.health.drain.DrainJson;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.support.json.JsonRecords;
+import org.bolabaden.outrider.support.json.JsonRecordCodec;
 
 /** Gets the drains for a command that makes a plan: from the running sidecar, or else from the state directory. */
 public final class CurrentDrainsLoader {
@@ -28,7 +28,7 @@ public final class CurrentDrainsLoader {
         try {
             List<Drain> drains = new ArrayList<>();
             response.forEach(
-                    one -> drains.add(JsonRecords.read(one, DrainJson.class).toDrain(settings.node())));
+                    one -> drains.add(JsonRecordCodec.read(one, DrainJson.class).toDrain(settings.node())));
             return new Drains(drains);
         } catch (IllegalArgumentException foreign) {
             throw new IOException("the sidecar's list of drains cannot be read: " + foreign.getMessage(), foreign);

@@ -26,7 +26,7 @@ public record LoadedConfiguration(NodeSettings settings, Registry registry) {
      */
     public static LoadedConfiguration load(ConfigurationDirectory given, Consumer<String> remark)
             throws ConfigurationException {
-        ConfigurationDirectory files = RunningSidecarOptions.addedTo(given);
+        ConfigurationDirectory files = SidecarHaproxySocketLookup.addedTo(given);
         NodeSettings settings = files.settings();
         try {
             return new LoadedConfiguration(settings, files.registry(settings))

@@ -2,8 +2,8 @@ package org.bolabaden.outrider.cli.text;
 
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
-import org.bolabaden.outrider.report.api.json.DiscoveredJson;
+import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
+import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson;
 
 /** Describes a route that containers' labels have brought. */
 public final class DiscoveredRouteText {
@@ -13,7 +13,7 @@ public final class DiscoveredRouteText {
      * Describes a route: the nodes that offer it, since when, its rule, and the nodes that run a different application
      * under the same name.
      */
-    public static String origin(DiscoveredJson.Route route) {
+    public static String origin(DiscoveredRoutesJson.Route route) {
         return "from " + String.join(", ", route.nodes()) + " since "
                 + route.since().truncatedTo(ChronoUnit.SECONDS)
                 + " by " + route.rule()
@@ -26,8 +26,8 @@ public final class DiscoveredRouteText {
                                         + " so it gets none of this route's requests");
     }
 
-    private static String guard(DiscoveredJson.Route route) {
-        if (route.guard().equals(Optional.of(GuardMiddlewareKind.LOGIN.word()))) {
+    private static String guard(DiscoveredRoutesJson.Route route) {
+        if (route.guard().equals(Optional.of(InterceptingMiddlewareKind.LOGIN.word()))) {
             return ", behind authentication";
         }
         return route.login() ? ", behind a plugin or another access check" : "";

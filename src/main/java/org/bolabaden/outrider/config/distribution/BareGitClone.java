@@ -117,7 +117,7 @@ final class BareGitClone {
     }
 
     /** Lists the commit's files below the configured path. */
-    GitCommitListing tree(String commit, RegistryDistributionSettings.Git wanted) throws FetchException {
+    GitCommitFiles tree(String commit, RegistryDistributionSettings.Git wanted) throws FetchException {
         List<String> arguments = new ArrayList<>(List.of(commit));
         wanted.path().ifPresent(path -> arguments.addAll(List.of("--", path)));
         String listing =
@@ -129,7 +129,7 @@ final class BareGitClone {
                     "has too many files; keep services.yaml in a directory of its own and set path in"
                             + " distribution.yaml");
         }
-        GitCommitListing tree = GitCommitListing.of(listing);
+        GitCommitFiles tree = GitCommitFiles.of(listing);
         if (tree.entries().isEmpty()) {
             throw FetchException.refused("has no file"
                     + wanted.path().map(path -> " in '" + path + "'").orElse("")

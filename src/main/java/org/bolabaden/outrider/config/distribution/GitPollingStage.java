@@ -42,7 +42,7 @@ public final class GitPollingStage implements Stage {
     private final Runnable changed;
     private final EventSink events;
     private final InstantSource clock;
-    private final RunRequestCoalescer rounds = new RunRequestCoalescer();
+    private final TaskTriggerCoalescer rounds = new TaskTriggerCoalescer();
     private final PeriodicWorker worker;
     private final AtomicLong updated = new AtomicLong();
     private final AtomicLong unchanged = new AtomicLong();
@@ -149,9 +149,9 @@ public final class GitPollingStage implements Stage {
         return settings.method() == RegistryDistributionSettings.Method.PEERS;
     }
 
-    public DistributionStatus status() {
+    public RegistrySyncStatus status() {
         Optional<GitBranchPuller.Here> here = settings.git().flatMap(git -> pull.here());
-        return new DistributionStatus(
+        return new RegistrySyncStatus(
                 settings.method(),
                 settings.git().map(RegistryDistributionSettings.Git::branch),
                 here.map(GitBranchPuller.Here::commit),

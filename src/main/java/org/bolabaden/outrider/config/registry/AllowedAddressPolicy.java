@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ServicesYamlPermissions;
-import org.bolabaden.outrider.config.registry.values.Loopback;
+import org.bolabaden.outrider.config.registry.values.LoopbackHostMatcher;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
@@ -48,7 +48,7 @@ public record AllowedAddressPolicy(Supplier<ServicesYamlPermissions> rights, Pre
      */
     public List<InetAddress> require(String host, List<InetAddress> found) throws UnknownHostException {
         ServicesYamlPermissions may = rights.get();
-        List<InetAddress> left = may.useLoopback() || found.stream().noneMatch(Loopback::has)
+        List<InetAddress> left = may.useLoopback() || found.stream().noneMatch(LoopbackHostMatcher::has)
                 ? found
                 : may.mayUse(isOwn.test(host), found);
         if (left.isEmpty()) {

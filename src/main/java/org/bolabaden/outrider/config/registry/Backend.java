@@ -33,7 +33,7 @@ public record Backend(
         UpstreamTls upstreamTls,
         Check check,
         BackendProtocol wire,
-        Optional<FollowedHaproxyServer> followed) {
+        Optional<ExistingHaproxyServerRef> followed) {
     /** Creates a backend that does not come from HAProxy. */
     public Backend(
             BackendId id,
@@ -74,12 +74,12 @@ public record Backend(
 
     /** Returns true if a followed HAProxy has the server as a {@code backup}. */
     public boolean isBackup() {
-        return followed.filter(FollowedHaproxyServer::backup).isPresent();
+        return followed.filter(ExistingHaproxyServerRef::backup).isPresent();
     }
 
     /** Returns true if the server is drained or in maintenance in a followed HAProxy. */
     public boolean isPaused() {
-        return followed.filter(FollowedHaproxyServer::paused).isPresent();
+        return followed.filter(ExistingHaproxyServerRef::paused).isPresent();
     }
 
     /** Returns whether connections to the backend use TLS from the first byte. */

@@ -24,7 +24,7 @@ public record DiscoveryRules(
         List<String> names,
         List<String> harmless,
         Check.Schedule schedule,
-        Map<String, DiscoveredHostSettings> hosts,
+        Map<String, DiscoveredHostnameSettings> hosts,
         Map<String, ReplicaMode> labelled,
         HealthCheckLabels checks) {
     /** The default rules: all names are shared, and checked on the default schedule. */
@@ -43,7 +43,7 @@ public record DiscoveryRules(
             List<String> names,
             List<String> harmless,
             Check.Schedule schedule,
-            Map<String, DiscoveredHostSettings> hosts,
+            Map<String, DiscoveredHostnameSettings> hosts,
             Map<String, ReplicaMode> labelled) {
         this(names, harmless, schedule, hosts, labelled, HealthCheckLabels.NONE);
     }
@@ -53,7 +53,7 @@ public record DiscoveryRules(
             List<String> names,
             List<String> harmless,
             Check.Schedule schedule,
-            Map<String, DiscoveredHostSettings> hosts) {
+            Map<String, DiscoveredHostnameSettings> hosts) {
         this(names, harmless, schedule, hosts, Map.of());
     }
 
@@ -63,8 +63,8 @@ public record DiscoveryRules(
     }
 
     /** Returns the settings for a host, or the defaults if it has none. */
-    public DiscoveredHostSettings of(String host) {
-        return hosts.getOrDefault(host.toLowerCase(Locale.ROOT), DiscoveredHostSettings.STANDARD);
+    public DiscoveredHostnameSettings of(String host) {
+        return hosts.getOrDefault(host.toLowerCase(Locale.ROOT), DiscoveredHostnameSettings.STANDARD);
     }
 
     /** Returns true if services.yaml has an entry for that host. A pattern is shared only then. */

@@ -33,7 +33,7 @@ public final class MachineAddresses {
         return addresses;
     }
 
-    /** Returns the addresses at which other machines may reach this one, in the spelling of {@link ObservedNodeAddresses#plain}. */
+    /** Returns the addresses at which other machines may reach this one, in the spelling of {@link LocallyKnownNodeAddresses#plain}. */
     public Set<String> reachable() {
         return addresses.stream()
                 .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())

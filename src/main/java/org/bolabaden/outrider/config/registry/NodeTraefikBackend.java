@@ -11,8 +11,8 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
-import org.bolabaden.outrider.config.registry.routes.HopHeaders;
-import org.bolabaden.outrider.config.registry.routes.HopSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -61,12 +61,12 @@ public final class NodeTraefikBackend {
             boolean madeUp,
             Optional<Check.Http> check,
             boolean detour,
-            Optional<HopSecret> mark) {
+            Optional<NodeForwardingSecret> mark) {
 
         private Map<String, String> headers() {
-            Map<String, String> headers = new LinkedHashMap<>(HopHeaders.ofLastHop(host, terms, mark));
+            Map<String, String> headers = new LinkedHashMap<>(NodeForwardingHeaders.ofLastHop(host, terms, mark));
             if (detour) {
-                headers.put(HopHeaders.HEADER, HopHeaders.FIRST);
+                headers.put(NodeForwardingHeaders.HEADER, NodeForwardingHeaders.FIRST);
             }
             return headers;
         }

@@ -52,7 +52,7 @@ public record Service(
         Optional<DiscoveredRoute> route,
         Site site,
         ReplicaMode copies,
-        Optional<ActiveReplicaChoice> turn,
+        Optional<ElectedActiveReplica> turn,
         boolean namesBalance,
         Optional<Boolean> standbys) {
 
@@ -260,7 +260,7 @@ public record Service(
     }
 
     /** Returns this service with another choice among its copies. */
-    public Service with(ReplicaMode word, Optional<ActiveReplicaChoice> chosen, List<Backend> inOrder) {
+    public Service with(ReplicaMode word, Optional<ElectedActiveReplica> chosen, List<Backend> inOrder) {
         return new Service(
                 name,
                 section,
@@ -295,7 +295,7 @@ public record Service(
 
     /** Returns true if a node that boots has to ask the others which copy has the data. */
     public boolean isAskedAfterBoot() {
-        return turn.filter(ActiveReplicaChoice::endsAtBoot).isPresent();
+        return turn.filter(ElectedActiveReplica::endsAtBoot).isPresent();
     }
 
     /** Returns the settings of the Redis Sentinels that name the service's primary, if it has any. */

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 /** The other nodes, as sources of certificates. */
 public interface PeerCertificateSource {
     /** Returns all configured peers, each with its last report. It never blocks. */
-    List<PeerCertificates> all();
+    List<PeerCertificateStatus> all();
 
     /**
      * Fetches a certificate with its key, sealed in transit. It blocks for a few seconds at most.

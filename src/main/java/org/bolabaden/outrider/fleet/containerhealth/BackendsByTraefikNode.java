@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * for them. Not thread-safe.
  */
 final class BackendsByTraefikNode {
-    private static final ProbeNeed HANGS = new ProbeNeed.Dead(new FailureReason(FailureReason.Kind.RESPONSE_TIMEOUT));
+    private static final ContainerProbeDecision HANGS = new ContainerProbeDecision.Dead(new FailureReason(FailureReason.Kind.RESPONSE_TIMEOUT));
 
     /** For each edge that has failed two greetings in a row, whether it still takes connections. */
     private final Map<Endpoint, Boolean> failing = new HashMap<>();
@@ -92,17 +92,17 @@ final class BackendsByTraefikNode {
      *
      * @param promptTwin tells whether the edge of another copy answers in time
      */
-    static ProbeNeed advice(
-            CheckStreak greetings, ProbeNeed ofOwner, TraefikProbeRateLimiter edge, BooleanSupplier promptTwin) {
-        if (greetings.passes() || ofOwner instanceof ProbeNeed.Dead) {
+    static ContainerProbeDecision advice(
+            CheckStreak greetings, ContainerProbeDecision ofOwner, TraefikProbeRateLimiter edge, BooleanSupplier promptTwin) {
+        if (greetings.passes() || ofOwner instanceof ContainerProbeDecision.Dead) {
             return ofOwner;
         }
         if (!greetings.failedBy(FailureReason.Kind.RESPONSE_TIMEOUT)) {
-            return ProbeNeed.ASK;
+            return ContainerProbeDecision.ASK;
         }
         if (greetings.failures() == 1 || (edge.answersLate() && !promptTwin.getAsBoolean())) {
             return ofOwner;
         }
-        return greetings.everPassed() || edge.speed() != RecentTraefikLatency.PROMPT ? HANGS : ProbeNeed.ASK;
+        return greetings.everPassed() || edge.speed() != RecentTraefikLatency.PROMPT ? HANGS : ContainerProbeDecision.ASK;
     }
 }

@@ -24,11 +24,11 @@ final class InferredCheckResults {
      * @param doubted whether the check was requested outside the schedule, as after a visitor's error
      */
     static Optional<ProbeResult> of(
-            ProbeNeed advice, BackendHealth health, CheckStreak greetings, boolean doubted, Instant now) {
+            ContainerProbeDecision advice, BackendHealth health, CheckStreak greetings, boolean doubted, Instant now) {
         return switch (advice) {
-            case ProbeNeed.Dead(FailureReason why) -> Optional.of(failed(why, health, now));
-            case ProbeNeed.Well _ when !doubted && isWell(health) -> repeated(health, greetings, now);
-            case ProbeNeed.Gone _
+            case ContainerProbeDecision.Dead(FailureReason why) -> Optional.of(failed(why, health, now));
+            case ContainerProbeDecision.Well _ when !doubted && isWell(health) -> repeated(health, greetings, now);
+            case ContainerProbeDecision.Gone _
             when !doubted && health.state() instanceof State.Absent -> repeated(health, greetings, now);
             default -> Optional.empty();
         };

@@ -88,7 +88,7 @@ final class LocalContainerPortStates {
             remember(port, result, behind);
             return List.of();
         }
-        List<ProbeNeed> before = behind.stream().map(this::advice).toList();
+        List<ContainerProbeDecision> before = behind.stream().map(this::advice).toList();
         remember(port, result, behind);
         return IntStream.range(0, behind.size())
                 .filter(at -> !advice(behind.get(at)).equals(before.get(at)))
@@ -103,10 +103,10 @@ final class LocalContainerPortStates {
         behind.forEach(name -> change(name, sleep -> sleep.afterPort(result)));
     }
 
-    ProbeNeed advice(DiscoveredBackend name) {
+    ContainerProbeDecision advice(DiscoveredBackend name) {
         return name.container()
                 .map(own -> rules(name, own).advice())
-                .orElse(name.gone() ? ProbeNeed.GONE : ProbeNeed.ASK);
+                .orElse(name.gone() ? ContainerProbeDecision.GONE : ContainerProbeDecision.ASK);
     }
 
     private PassiveContainerHealth rules(DiscoveredBackend name, LocalRouteContainer own) {

@@ -17,11 +17,11 @@ record PassiveContainerHealth(LocalRouteContainer container, List<CheckStreak> p
     // What Traefik answers for a service without a healthy server.
     private static final FailureReason NO_SERVER = new FailureReason(Kind.STATUS, "503");
 
-    ProbeNeed advice() {
+    ContainerProbeDecision advice() {
         return switch (container.kind()) {
-            case INTERNAL -> ProbeNeed.WELL;
+            case INTERNAL -> ContainerProbeDecision.WELL;
             case UNKNOWN -> blind();
-            case SERVERS -> !isClosed() || sleep.sleeps() ? ProbeNeed.WELL : closed();
+            case SERVERS -> !isClosed() || sleep.sleeps() ? ContainerProbeDecision.WELL : closed();
         };
     }
 
@@ -31,7 +31,7 @@ record PassiveContainerHealth(LocalRouteContainer container, List<CheckStreak> p
                 && ports.stream().allMatch(port -> port.failures() > 0);
     }
 
-    private ProbeNeed closed() {
+    private ContainerProbeDecision closed() {
         if (!container.login()) {
             // If all ports worked once and now time out, count the container as dead without a request, for which
             // Traefik would wait 30 s. Otherwise send one: for a refused connection Traefik answers 502 at once.
@@ -39,7 +39,7 @@ record PassiveContainerHealth(LocalRouteContainer container, List<CheckStreak> p
                     && ports.stream()
                             .allMatch(port ->
                                     port.everPassed() && port.failures() > 1 && port.failedBy(Kind.CONNECT_TIMEOUT));
-            return silent ? dead() : ProbeNeed.ASK;
+            return silent ? dead() : ContainerProbeDecision.ASK;
         }
         // Trust a failed port check only if the port has worked before, or an IP address refused the connection. A host
         // name may lead to another machine here than in Traefik's network.
@@ -48,8 +48,8 @@ record PassiveContainerHealth(LocalRouteContainer container, List<CheckStreak> p
             return blind();
         }
         return switch (container.mayWake() ? sleep.step() : ScaleToZeroDetector.Step.DEAD) {
-            case NOT_ASKED, ASKED -> ProbeNeed.ASK;
-            case ANSWERED -> ProbeNeed.WELL;
+            case NOT_ASKED, ASKED -> ContainerProbeDecision.ASK;
+            case ANSWERED -> ContainerProbeDecision.WELL;
             case DEAD -> dead();
         };
     }
@@ -58,12 +58,12 @@ record PassiveContainerHealth(LocalRouteContainer container, List<CheckStreak> p
      * Decides whether to send a check request to a container whose ports this node cannot see. A login would answer in
      * its place, so a container behind one counts as healthy without a request.
      */
-    private ProbeNeed blind() {
-        return container.login() ? ProbeNeed.WELL : ProbeNeed.ASK;
+    private ContainerProbeDecision blind() {
+        return container.login() ? ContainerProbeDecision.WELL : ContainerProbeDecision.ASK;
     }
 
-    private ProbeNeed dead() {
-        return new ProbeNeed.Dead(ports.stream()
+    private ContainerProbeDecision dead() {
+        return new ContainerProbeDecision.Dead(ports.stream()
                 .flatMap(port -> port.last().flatMap(ProbeResult::failure).stream())
                 .findFirst()
                 .orElse(NO_SERVER));

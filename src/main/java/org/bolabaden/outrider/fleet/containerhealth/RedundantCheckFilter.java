@@ -64,8 +64,8 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     private final LocalRouteHealthPublisher reported = new LocalRouteHealthPublisher(this::publish);
     private final Set<BackendId> suspected = new HashSet<>();
 
-    private final UnreadyCopyFilter gate;
-    private final ProbeNeedEvaluator adviser;
+    private final UnreadyReplicaFilter gate;
+    private final ContainerProbeDecider adviser;
     private List<DiscoveredBackend> copies = List.of();
     private @Nullable EarlyCheckScheduler looks;
     private Map<BackendId, DiscoveredBackend> names = Map.of();
@@ -95,8 +95,8 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         this.counts = counts;
         this.peers = peers;
         this.publisher = publisher;
-        this.adviser = new ProbeNeedEvaluator(edges, own, health);
-        this.gate = new UnreadyCopyFilter(
+        this.adviser = new ContainerProbeDecider(edges, own, health);
+        this.gate = new UnreadyReplicaFilter(
                 id -> health.of(id)
                         .filter(known -> known.state().status() == BackendVerdict.Status.UP)
                         .isPresent(),
@@ -174,7 +174,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
      */
     public synchronized void heard() {
         Map<NodeName, Set<String>> healthyByNode = peers.get();
-        ProbeNeedEvaluator.Reported changed = adviser.heard(healthyByNode);
+        ContainerProbeDecider.Reported changed = adviser.heard(healthyByNode);
         recheck(gate.heard(healthyByNode, Instant.now()));
         if (looks != null) {
             suspect(changed.failing());
@@ -201,8 +201,8 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         if (name == null || before.isEmpty()) {
             return Optional.empty();
         }
-        ProbeNeed advice =
-                gate.closed(backend.id()).<ProbeNeed>map(ProbeNeed.Dead::new).orElseGet(() -> adviser.advice(name));
+        ContainerProbeDecision advice =
+                gate.closed(backend.id()).<ContainerProbeDecision>map(ContainerProbeDecision.Dead::new).orElseGet(() -> adviser.advice(name));
         // Only a new request shows that a symptom is over.
         boolean asked = doubted || symptoms.containsKey(backend.id());
         Optional<ProbeResult> known =
@@ -213,7 +213,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         }
         Duration delay = judged(name, InferredCheckResults.byRoundTrip(known.get(), false));
         Duration resting = backend.check().schedule().interval().multipliedBy(RESTING_INTERVALS);
-        return Optional.of(advice instanceof ProbeNeed.Dead ? delay : edges.onBeat(resting, Instant.now()));
+        return Optional.of(advice instanceof ContainerProbeDecision.Dead ? delay : edges.onBeat(resting, Instant.now()));
     }
 
     @Override
@@ -232,8 +232,8 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         DiscoveredBackend name = names.get(id);
         return health.of(id)
                 .map(known -> name == null
-                        ? CheckDelayPolicy.ofWritten(known.state(), budget.answersLate())
-                        : CheckDelayPolicy.ofWatched(known.state(), suspected.contains(id) || (doubted && name.twin())))
+                        ? HealthCheckThrottlingPolicy.ofWritten(known.state(), budget.answersLate())
+                        : HealthCheckThrottlingPolicy.ofWatched(known.state(), suspected.contains(id) || (doubted && name.twin())))
                 .orElse(CheckThrottlePolicy.Urgency.FIRST);
     }
 
@@ -261,7 +261,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         }
         boolean waking = own.sleeps(name) && ScaleToZeroDetector.isHeld(result);
         ProbeResult seen = InferredCheckResults.byRoundTrip(result, waking);
-        if (result.passed() && own.advice(name) instanceof ProbeNeed.Dead(FailureReason why)) {
+        if (result.passed() && own.advice(name) instanceof ContainerProbeDecision.Dead(FailureReason why)) {
             seen = health.of(backend.id())
                     .map(known -> InferredCheckResults.failed(why, known, result.at()))
                     .orElse(seen);
@@ -277,7 +277,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
             health.of(id)
                     .flatMap(known -> ContainerSymptom.of(name, known, own::streak))
                     .ifPresentOrElse(symptom -> symptoms.put(id, symptom), () -> symptoms.remove(id));
-            reported.closed(name.route(), !name.isAsked() && own.advice(name) instanceof ProbeNeed.Dead);
+            reported.closed(name.route(), !name.isAsked() && own.advice(name) instanceof ContainerProbeDecision.Dead);
             reported.health(name.route(), adviser.isWell(name));
         }
         return delay;
@@ -301,7 +301,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     }
 
     /** Returns what the owner of a discovered backend says of it, whether or not it has a twin. Never blocks. */
-    public Optional<CopyUnreadyReason> condition(BackendId backend) {
+    public Optional<ReplicaUnreadyReason> condition(BackendId backend) {
         return gate.condition(backend);
     }
 
@@ -344,7 +344,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         } else if (BackendsByTraefikNode.isUnanswered(greetings)) {
             // Only the results that need no request are brought forward, since the edge has too much work already.
             suspect(byEdge.names(edge).stream()
-                    .filter(name -> adviser.isWell(name) && adviser.advice(name) instanceof ProbeNeed.Dead)
+                    .filter(name -> adviser.isWell(name) && adviser.advice(name) instanceof ContainerProbeDecision.Dead)
                     .toList());
         } else {
             suspect(changed);

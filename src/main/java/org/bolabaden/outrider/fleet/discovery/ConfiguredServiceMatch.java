@@ -6,7 +6,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.fleet.discovery.RequestRouterMatcher.Candidate;
 import org.bolabaden.outrider.fleet.discovery.services.RouterPriorityArithmetic;
-import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
+import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
 
 /** The service of services.yaml that claims a request, and whether a label gets the request first. Pure. */
 record ConfiguredServiceMatch(Service service, String host) {
@@ -31,9 +31,9 @@ record ConfiguredServiceMatch(Service service, String host) {
         if (service.hosts().stream().noneMatch(name -> !name.isWild() && name.takes(host))) {
             return true;
         }
-        if (router.rule().reachOfAnyHost() != RuleCoverage.NOTHING) {
+        if (router.rule().reachOfAnyHost() != RuleHostCoverage.NOTHING) {
             return router.priority() > ("Host(`" + host + "`)").length();
         }
-        return router.login() || router.rule().reach(host) != RuleCoverage.ALL || !(guarded || hasPaths);
+        return router.login() || router.rule().reach(host) != RuleHostCoverage.ALL || !(guarded || hasPaths);
     }
 }

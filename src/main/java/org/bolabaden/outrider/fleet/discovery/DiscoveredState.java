@@ -28,7 +28,7 @@ import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.HealthCheckRateLimit;
-import org.bolabaden.outrider.fleet.discovery.services.RejectedHostClaimRules;
+import org.bolabaden.outrider.fleet.discovery.services.RejectedHostClaimHandler;
 import org.bolabaden.outrider.fleet.discovery.services.RouteEvents;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
@@ -120,7 +120,7 @@ public record DiscoveredState(
 
     /** Returns the names whose visitors reach different containers depending on the node. */
     public Stream<Cause> causes(Instant now) {
-        return new InconsistentRoutingCauses(self(), this, now).all();
+        return new InconsistentRoutingDiagnostics(self(), this, now).all();
     }
 
     /**
@@ -181,7 +181,7 @@ public record DiscoveredState(
                 Stream.of(
                                 home.stream(),
                                 hops.atHome(),
-                                new RejectedHostClaimRules(self(), shared.routes(), shared.refused())
+                                new RejectedHostClaimHandler(self(), shared.routes(), shared.refused())
                                         .atHome(choices.own()
                                                 .map(NodeRouteAdvertisement::routes)
                                                 .orElse(List.of())))

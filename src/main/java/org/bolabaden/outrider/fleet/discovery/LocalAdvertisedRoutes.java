@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.routes.HopSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouteValidator;
@@ -32,7 +32,7 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 /** What this node's Traefik offers to the other nodes, judged reading by reading. Immutable and pure. */
 public final class LocalAdvertisedRoutes {
 
-    private final HopSecret mark;
+    private final NodeForwardingSecret mark;
     private final MissingRouteGracePeriod missed;
     private final Optional<Judgement> last;
     private final Optional<NodeRouteAdvertisement> offers;
@@ -55,7 +55,7 @@ public final class LocalAdvertisedRoutes {
     }
 
     private LocalAdvertisedRoutes(
-            HopSecret mark,
+            NodeForwardingSecret mark,
             MissingRouteGracePeriod missed,
             Optional<Judgement> last,
             Optional<NodeRouteAdvertisement> offers) {
@@ -70,7 +70,7 @@ public final class LocalAdvertisedRoutes {
      *
      * @param newMark the mark of this node's requests, if that process had none
      */
-    public static LocalAdvertisedRoutes restored(Optional<NodeRouteAdvertisement> known, HopSecret newMark) {
+    public static LocalAdvertisedRoutes restored(Optional<NodeRouteAdvertisement> known, NodeForwardingSecret newMark) {
         return new LocalAdvertisedRoutes(
                 known.flatMap(NodeRouteAdvertisement::mark).orElse(newMark),
                 MissingRouteGracePeriod.NONE,

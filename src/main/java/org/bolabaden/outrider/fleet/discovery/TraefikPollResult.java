@@ -4,11 +4,11 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
-import org.bolabaden.outrider.fleet.discovery.localroutes.MultiHopTraefikSettings;
+import org.bolabaden.outrider.fleet.discovery.localroutes.ForwardingSensitiveTraefikSettings;
 import org.bolabaden.outrider.fleet.discovery.localroutes.NodePublicEntryPoints;
 import org.bolabaden.outrider.fleet.traefik.UserDynamicFile;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -41,9 +41,9 @@ public record TraefikPollResult(
             URI edge,
             NodeSettings settings,
             BooleanSupplier tlsChallenge) {
-        EntryPoints names = NodePublicEntryPoints.find(edge, settings.traefik(), config.entryPoints())
+        TraefikEntryPointNames names = NodePublicEntryPoints.find(edge, settings.traefik(), config.entryPoints())
                 .names();
-        MultiHopTraefikSettings found = MultiHopTraefikSettings.read(config, names);
+        ForwardingSensitiveTraefikSettings found = ForwardingSensitiveTraefikSettings.read(config, names);
         TraefikForwardingAdvice advice = new TraefikForwardingAdvice(
                 found,
                 !found.resolvers().isEmpty() && tlsChallenge.getAsBoolean(),

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.holder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.ActiveReplicaChoice;
+import org.bolabaden.outrider.config.registry.ElectedActiveReplica;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
@@ -24,7 +24,7 @@ public record ElectionOutcome(Map<PortOrHostName, Holding> byPlace) {
             ReplicaMode copies,
             String service,
             Map<ApplicationCopyId, Refused> refused,
-            Optional<ActiveReplicaChoice> turn,
+            Optional<ElectedActiveReplica> turn,
             List<NodeName> order) {}
 
     /**

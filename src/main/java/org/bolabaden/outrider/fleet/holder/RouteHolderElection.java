@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.ActiveReplicaChoice;
+import org.bolabaden.outrider.config.registry.ElectedActiveReplica;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 
@@ -74,7 +74,7 @@ public record RouteHolderElection(
         RouteHolderElection decided =
                 new RouteHolderElection(heard.with(all, heard.notes()), fleet, contenders, checked);
         return new RouteHolderElection(
-                heard.with(all, new LocalCopyInfoUpdater(before.ledger(), decided).all()), fleet, contenders, checked);
+                heard.with(all, new ElectionCandidateNoteUpdater(before.ledger(), decided).all()), fleet, contenders, checked);
     }
 
     ActiveCopyElection turns() {
@@ -94,7 +94,7 @@ public record RouteHolderElection(
     public RouteHolderElectionReport report() {
         List<RouteHolderRecord> agreed =
                 holders().filter(RouteHolderRecord::isAgreed).toList();
-        List<LocalCopyInfo> own = ledger.notes().stream()
+        List<ElectionCandidateNote> own = ledger.notes().stream()
                 .filter(note -> note.id().node().equals(fleet.self()))
                 .toList();
         boolean unsure = ledger.isUnsure();
@@ -127,7 +127,7 @@ public record RouteHolderElection(
                 .filter(one -> !refuses(holder, one))
                 .forEach(one -> refused.remove(one.offerId()));
         ReplicaMode word = contenders.word(holder);
-        Optional<ActiveReplicaChoice> turn = turn(holder, word);
+        Optional<ElectedActiveReplica> turn = turn(holder, word);
         return new ElectionOutcome.Holding(
                 word,
                 holder.service(),
@@ -147,26 +147,26 @@ public record RouteHolderElection(
     }
 
     /** Nodes of an earlier release go by their own checks, so all nodes do while the fleet has one. */
-    private Optional<ActiveReplicaChoice> turn(RouteHolderRecord holder, ReplicaMode word) {
+    private Optional<ElectedActiveReplica> turn(RouteHolderRecord holder, ReplicaMode word) {
         if (mayBeReplaced(holder)) {
-            return Optional.of(ActiveReplicaChoice.none(RouteHolderStatusText.WAITS));
+            return Optional.of(ElectedActiveReplica.none(RouteHolderStatusText.WAITS));
         }
         if (word.isSingle()) {
             return Optional.of(
                     holder.isServed()
-                            ? new ActiveReplicaChoice(
+                            ? new ElectedActiveReplica(
                                     Optional.of(holder.node()),
                                     "",
                                     !fleet.peers().isEmpty())
-                            : ActiveReplicaChoice.none(new RouteHolderStatusText(this, holder).state()));
+                            : ElectedActiveReplica.none(new RouteHolderStatusText(this, holder).state()));
         }
         if (!turns().applyTo(holder) || !fleet.ofEarlierRelease().isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(
                 turns().mayBeOutvoted(holder)
-                        ? ActiveReplicaChoice.none(RouteHolderStatusText.OUTVOTED)
-                        : ActiveReplicaChoice.of(holder.turn().node()));
+                        ? ElectedActiveReplica.none(RouteHolderStatusText.OUTVOTED)
+                        : ElectedActiveReplica.of(holder.turn().node()));
     }
 
     /** Returns true while a {@code single} holder waits for the peers' records. Another node's Traefik refuses its old copy by itself. */

@@ -19,7 +19,7 @@ public record RouteHolderElectionReport(
         List<HostClaimPrecedence> ranks,
         Map<NodeName, String> addresses,
         Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> states,
-        List<LocalCopyInfo> notes,
+        List<ElectionCandidateNote> notes,
         boolean unsure) {
 
     /** The report of a node that knows no holder. */
@@ -33,10 +33,10 @@ public record RouteHolderElectionReport(
                 : holders.stream().map(holder -> holder.renamed(namesAmong(nodes)));
     }
 
-    Stream<LocalCopyInfo> notesAmong(Map<NodeName, String> nodes) {
+    Stream<ElectionCandidateNote> notesAmong(Map<NodeName, String> nodes) {
         return notes.stream()
                 .map(note ->
-                        new LocalCopyInfo(note.kind(), note.place(), note.id().renamed(namesAmong(nodes))));
+                        new ElectionCandidateNote(note.kind(), note.place(), note.id().renamed(namesAmong(nodes))));
     }
 
     /** A renamed node is known by its address, and the nodes learn its name one by one. */

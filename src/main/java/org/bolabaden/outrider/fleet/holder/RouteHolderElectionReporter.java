@@ -20,7 +20,7 @@ public record RouteHolderElectionReporter(RouteHolderElection decision) {
         return decision
                 .holders()
                 .flatMap(holder -> Stream.concat(
-                        new RouteHolderConflictCauses(decision, holder, since).all(),
+                        new RouteHolderConflictDiagnostics(decision, holder, since).all(),
                         Stream.concat(stuckTurn(holder, since).stream(), standIn(holder, since).stream())))
                 .collect(Collectors.toMap(Cause::key, cause -> cause, (first, _) -> first, TreeMap::new))
                 .values()

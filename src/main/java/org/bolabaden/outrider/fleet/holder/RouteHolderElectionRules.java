@@ -167,7 +167,7 @@ record RouteHolderElectionRules(
 
     private boolean wasRefused(RouteHolderRecord holder, ElectionCandidate one) {
         return holder.refused().stream().anyMatch(id -> id.covers(one.id()))
-                || ledger.hasNote(LocalCopyInfo.Kind.REFUSED, holder.place(), one);
+                || ledger.hasNote(ElectionCandidateNote.Kind.REFUSED, holder.place(), one);
     }
 
     /** Returns who gets a place that the operator has given up: a copy before another application, and none of several that may differ in their data. */

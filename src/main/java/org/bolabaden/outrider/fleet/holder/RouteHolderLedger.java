@@ -26,7 +26,7 @@ public record RouteHolderLedger(
         Knowledge knowledge,
         boolean waits,
         Map<PortOrHostName, RouteHolderRecord> holders,
-        List<LocalCopyInfo> notes,
+        List<ElectionCandidateNote> notes,
         List<HostClaimPrecedence> ranks,
         Map<NodeName, String> addresses) {
 
@@ -78,7 +78,7 @@ public record RouteHolderLedger(
                 .flatMap(peer -> fleet.report(peer).stream())
                 .flatMap(report -> report.holdersAmong(fleet.addresses()))
                 .filter(RouteHolderRecord::isAgreed);
-        Stream<LocalCopyInfo> noted = Stream.concat(Stream.of(fleet.self()), fleet.peers().stream())
+        Stream<ElectionCandidateNote> noted = Stream.concat(Stream.of(fleet.self()), fleet.peers().stream())
                 .flatMap(node -> fleet.report(node)
                         .orElseGet(this::stored)
                         .notesAmong(fleet.addresses())
@@ -124,7 +124,7 @@ public record RouteHolderLedger(
         return new RouteHolderLedger(knowledge, waits, holders, notes, next, addresses);
     }
 
-    RouteHolderLedger with(Map<PortOrHostName, RouteHolderRecord> records, List<LocalCopyInfo> noted) {
+    RouteHolderLedger with(Map<PortOrHostName, RouteHolderRecord> records, List<ElectionCandidateNote> noted) {
         return new RouteHolderLedger(knowledge, waits, records, noted, ranks, addresses);
     }
 
@@ -144,7 +144,7 @@ public record RouteHolderLedger(
                 .flatMap(holder -> holder.id().application().project());
     }
 
-    boolean hasNote(LocalCopyInfo.Kind kind, PortOrHostName place, ElectionCandidate one) {
+    boolean hasNote(ElectionCandidateNote.Kind kind, PortOrHostName place, ElectionCandidate one) {
         return notes.stream().anyMatch(note -> note.says(kind, place, one));
     }
 

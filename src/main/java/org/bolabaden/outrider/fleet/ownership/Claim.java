@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
@@ -104,14 +104,14 @@ public record Claim(
      * @param named its guards other than address lists; empty too if its node's release does not name them
      */
     public record Guard(
-            List<String> allowed, GuardMiddlewareKind middleware, boolean byAddress, List<AccessMiddleware> named) {
-        public static final Guard NONE = new Guard(List.of(), GuardMiddlewareKind.NONE, false);
+            List<String> allowed, InterceptingMiddlewareKind middleware, boolean byAddress, List<AccessMiddleware> named) {
+        public static final Guard NONE = new Guard(List.of(), InterceptingMiddlewareKind.NONE, false);
 
         /** The address list or the client certificates of a passed name. Only the rules for passed names compare them. */
-        public static final Guard OF_CONNECTIONS = new Guard(List.of(), GuardMiddlewareKind.NONE, true);
+        public static final Guard OF_CONNECTIONS = new Guard(List.of(), InterceptingMiddlewareKind.NONE, true);
 
         /** Creates the guard of a container whose node does not name its middlewares. */
-        public Guard(List<String> allowed, GuardMiddlewareKind middleware, boolean byAddress) {
+        public Guard(List<String> allowed, InterceptingMiddlewareKind middleware, boolean byAddress) {
             this(allowed, middleware, byAddress, List.of());
         }
 
@@ -121,7 +121,7 @@ public record Claim(
                     .filter(guard -> !guard.equals(AccessMiddleware.BYPASSED_BY_PLAIN_HTTP))
                     .map(AccessMiddleware::toString)
                     .collect(Collectors.joining(" and "));
-            return (middleware == GuardMiddlewareKind.LOGIN ? ", with authentication" : "")
+            return (middleware == InterceptingMiddlewareKind.LOGIN ? ", with authentication" : "")
                     + (names.isEmpty() ? "" : ", behind " + names)
                     + (allowed.isEmpty() ? "" : ", for " + String.join(", ", allowed))
                     + (named.contains(AccessMiddleware.BYPASSED_BY_PLAIN_HTTP)
@@ -140,7 +140,7 @@ public record Claim(
 
         /** Returns false if the container has guards that its node's release does not name. */
         public boolean isNamed() {
-            return middleware == GuardMiddlewareKind.NONE || !named.isEmpty();
+            return middleware == InterceptingMiddlewareKind.NONE || !named.isEmpty();
         }
     }
 

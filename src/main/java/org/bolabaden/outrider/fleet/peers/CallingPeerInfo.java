@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.peers;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.ObservedNodeAddresses;
+import org.bolabaden.outrider.config.registry.LocallyKnownNodeAddresses;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -37,11 +37,11 @@ public record CallingPeerInfo(
         Matcher words = VALUE.matcher(header == null ? "" : header);
         if (!words.matches() || !HostName.isValid(words.group(1))) {
             return new CallingPeerInfo(
-                    Optional.empty(), ObservedNodeAddresses.plain(source), PeerList.PORT, Optional.empty(), false);
+                    Optional.empty(), LocallyKnownNodeAddresses.plain(source), PeerList.PORT, Optional.empty(), false);
         }
         return new CallingPeerInfo(
                 Optional.of(new NodeName(words.group(1))),
-                ObservedNodeAddresses.plain(source),
+                LocallyKnownNodeAddresses.plain(source),
                 Integer.parseInt(words.group(2)),
                 RegistryVersion.read(words.group(3)),
                 words.group(4).equals(WITHDRAWN));

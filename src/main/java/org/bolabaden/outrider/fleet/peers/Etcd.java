@@ -18,7 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.settings.SharedStoreSettings;
+import org.bolabaden.outrider.config.registry.settings.PeerStateStoreSettings;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.names.HostResolver;
@@ -53,11 +53,11 @@ final class Etcd {
 
     private final Vertx vertx;
     private final HostResolver names;
-    private final SharedStoreSettings.Etcd settings;
+    private final PeerStateStoreSettings.Etcd settings;
     private @Nullable HttpClient client;
     private Optional<String> token = Optional.empty();
 
-    Etcd(Vertx vertx, SharedStoreSettings.Etcd settings) {
+    Etcd(Vertx vertx, PeerStateStoreSettings.Etcd settings) {
         this.vertx = vertx;
         this.names = HostResolver.forClients(vertx);
         this.settings = settings;

@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.settings.SharedStoreSettings;
+import org.bolabaden.outrider.config.registry.settings.PeerStateStoreSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * keys are read and a new watch begins.
  */
 public final class EtcdPeerStore extends PeerStoreClient {
-    private final SharedStoreSettings.Etcd settings;
+    private final PeerStateStoreSettings.Etcd settings;
     private final NodeName self;
     private final Etcd etcd;
     private final Set<NodeName> present = new HashSet<>();
@@ -33,7 +33,7 @@ public final class EtcdPeerStore extends PeerStoreClient {
 
     /** Creates the client, which connects to etcd in its first round. */
     public EtcdPeerStore(
-            Vertx vertx, SharedStoreSettings.Etcd settings, Duration interval, NodeName self, Listener listener) {
+            Vertx vertx, PeerStateStoreSettings.Etcd settings, Duration interval, NodeName self, Listener listener) {
         super(vertx, interval, listener);
         this.settings = settings;
         this.self = self;

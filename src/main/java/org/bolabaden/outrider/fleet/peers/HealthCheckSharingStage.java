@@ -15,14 +15,14 @@ import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.health.verdicts.RelaxedIntervalPolicy;
+import org.bolabaden.outrider.health.verdicts.ReducedCheckFrequencyPolicy;
 
 /**
  * Makes this node check a backend seldom if other nodes observe it, as long as the peers' store works. It checks at
  * once when an observer reports a status that differs from this node's. Every verdict remains this node's own.
  * Thread-safe.
  */
-public final class HealthCheckSharingStage implements RelaxedIntervalPolicy {
+public final class HealthCheckSharingStage implements ReducedCheckFrequencyPolicy {
     // Checks are spread by this much per node, so that a thousand nodes that hear of one backend do not check it at the
     // same instant.
     private static final Duration SPREAD_PER_NODE = Duration.ofMillis(2);

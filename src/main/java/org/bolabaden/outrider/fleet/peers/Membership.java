@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Node;
-import org.bolabaden.outrider.config.registry.ObservedNodeAddresses;
+import org.bolabaden.outrider.config.registry.LocallyKnownNodeAddresses;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -58,7 +58,7 @@ public final class Membership {
     /**
      * What the membership reads and uses.
      *
-     * @param machine reads the addresses of this machine, in the spelling of {@link ObservedNodeAddresses#plain}
+     * @param machine reads the addresses of this machine, in the spelling of {@link LocallyKnownNodeAddresses#plain}
      * @param disk runs the writes of the state file, one after the other
      * @param changed is run when the roster has changed, and must not block
      */
@@ -77,7 +77,7 @@ public final class Membership {
         this.roster = read();
         this.self = roster.self().orElse(settings.node());
         if (roster.isRemoved()) {
-            events.emit(MembershipCauses.removal(roster));
+            events.emit(MembershipDiagnostics.removal(roster));
         }
     }
 
@@ -108,7 +108,7 @@ public final class Membership {
                 .filter(peer -> !peer.node().couldBe(self))
                 .forEach(peer -> listed.putIfAbsent(
                         peer.node(),
-                        ObservedNodeAddresses.plain(Endpoint.of(peer.url()).host())));
+                        LocallyKnownNodeAddresses.plain(Endpoint.of(peer.url()).host())));
         if (!listed.equals(before.listed()) || !own.equals(before.ownEntry())) {
             readAddresses();
         }
@@ -125,7 +125,7 @@ public final class Membership {
     }
 
     private static String host(Node node) {
-        return ObservedNodeAddresses.plain(node.address().orElse(node.name().value()));
+        return LocallyKnownNodeAddresses.plain(node.address().orElse(node.name().value()));
     }
 
     /** Reads this machine's addresses again. */
@@ -202,7 +202,7 @@ public final class Membership {
         boolean begins = calls.note(node, call, PeerAdmission.REMOVED, now);
         Instant until = leaving.get(node);
         if (until == null ? begins : now.isAfter(until) && leaving.remove(node, until)) {
-            events.emit(MembershipCauses.returned(node, call));
+            events.emit(MembershipDiagnostics.returned(node, call));
         }
     }
 
@@ -254,7 +254,7 @@ public final class Membership {
     }
 
     /** Returns what is known of the fleet's machines. It reads this machine's addresses anew. */
-    public ObservedNodeAddresses known() {
+    public LocallyKnownNodeAddresses known() {
         readAddresses();
         MemberList now = roster;
         Map<NodeName, Set<String>> addresses = new HashMap<>(now.addresses());
@@ -266,7 +266,7 @@ public final class Membership {
         Set<NodeName> alive = new HashSet<>(inputs.fleet().get().alive());
         alive.addAll(callers.keySet());
         alive.add(self);
-        return new ObservedNodeAddresses(addresses, callers, alive, now.removed());
+        return new LocallyKnownNodeAddresses(addresses, callers, alive, now.removed());
     }
 
     /** Returns the addresses of former nodes whose Traefik may still pass strangers' connections to this node. */
@@ -276,7 +276,7 @@ public final class Membership {
 
     /** Returns what is wrong with who is in the fleet. */
     public List<Cause> causes(Instant now) {
-        return new MembershipCauses(roster, inputs.fleet().get(), now)
+        return new MembershipDiagnostics(roster, inputs.fleet().get(), now)
                 .of(calls.all().stream()
                         .filter(call -> !leaving.containsKey(call.node()))
                         .toList());
@@ -290,7 +290,7 @@ public final class Membership {
         }
         roster = after;
         if (after.isRemoved() != before.isRemoved()) {
-            events.emit(after.isRemoved() ? MembershipCauses.removal(after) : MembershipCauses.readmission());
+            events.emit(after.isRemoved() ? MembershipDiagnostics.removal(after) : MembershipDiagnostics.readmission());
         }
         // A node that has never had a peer has nothing to remember.
         if (!before.addresses().isEmpty()

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
-import org.bolabaden.outrider.health.verdicts.BackendStatusSummary;
+import org.bolabaden.outrider.health.verdicts.AllBackendsHealthSummary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
@@ -221,7 +221,7 @@ public record NodeReport(
             Registry registry,
             Instant loaded,
             Optional<String> isolated,
-            BackendStatusSummary health,
+            AllBackendsHealthSummary health,
             LocalDrains drains,
             Map<DrainId, RemainingSessions> left,
             Peers fleet) {

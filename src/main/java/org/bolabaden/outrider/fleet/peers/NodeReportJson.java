@@ -19,7 +19,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.ObservedNodeAddresses;
+import org.bolabaden.outrider.config.registry.LocallyKnownNodeAddresses;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -45,7 +45,7 @@ import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.json.JsonRecord;
-import org.bolabaden.outrider.support.json.JsonRecords;
+import org.bolabaden.outrider.support.json.JsonRecordCodec;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 import org.bolabaden.outrider.support.names.HostName;
@@ -173,7 +173,7 @@ public record NodeReportJson(
 
     /** Writes a report as JSON. Equal reports give equal bytes. */
     public static byte[] write(NodeReport view) {
-        return JsonRecords.text(of(view)).getBytes(StandardCharsets.UTF_8);
+        return JsonRecordCodec.text(of(view)).getBytes(StandardCharsets.UTF_8);
     }
 
     static NodeReportJson of(NodeReport view) {
@@ -248,7 +248,7 @@ public record NodeReportJson(
                                     + " entries, more than Outrider accepts");
                 }
             }
-            return JsonRecords.read(root, NodeReportJson.class);
+            return JsonRecordCodec.read(root, NodeReportJson.class);
         } catch (IOException | IllegalArgumentException foreign) {
             String first =
                     String.valueOf(foreign.getMessage()).lines().findFirst().orElse("");
@@ -298,7 +298,7 @@ public record NodeReportJson(
                 interfaces.stream()
                         .limit(MAX_INTERFACES)
                         .filter(HostName::isAddress)
-                        .map(ObservedNodeAddresses::plain)
+                        .map(LocallyKnownNodeAddresses::plain)
                         .collect(Collectors.toSet()),
                 holders.map(HolderReportJson::toReport),
                 receivers.stream().map(ReceiverReportJson::toReport).toList(),

@@ -29,12 +29,12 @@ import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.PeerDrainSupplier;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.FaultCauseProvider;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
 import org.bolabaden.outrider.support.files.MonitoredStateWriter;
-import org.bolabaden.outrider.support.files.WriteRetryable;
+import org.bolabaden.outrider.support.files.FailedWriteRetrier;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.AlignedTicks;
+import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -47,7 +47,7 @@ import org.bolabaden.outrider.support.tls.TlsFileReloadEvents;
  * Keeps the reports of the other sidecars. When their drains change, it saves the reports to disk and asks for a new
  * plan. Thread-safe. It never blocks, because the Sentinels' messages arrive on the same event loop.
  */
-public final class PeerReportStage implements Stage, FaultCauseProvider, WriteRetryable {
+public final class PeerReportStage implements Stage, DiagnosticsProvider, FailedWriteRetrier {
     private static final long LOOK_MILLIS = 2_000;
     // Listing the interfaces of a Docker host takes milliseconds, so it is done only at every fifteenth look.
     private static final int LOOKS_AN_ADDRESS_HOLDS = 15;
@@ -58,7 +58,7 @@ public final class PeerReportStage implements Stage, FaultCauseProvider, WriteRe
     private final EventSink events;
     private final InstantSource clock;
     private final PeerToken token = new PeerToken();
-    private final SentProbeCountReports checkNotices = new SentProbeCountReports();
+    private final PeerProbeCountExchange checkNotices = new PeerProbeCountExchange();
     private final PeerReportCollector exchange;
     private final PeerStoreSync store;
     private final PeerReportsFile file;
@@ -159,7 +159,7 @@ public final class PeerReportStage implements Stage, FaultCauseProvider, WriteRe
     public void start() {
         started = true;
         timer = Optional.of(vertx.setPeriodic(
-                AlignedTicks.millisToNext(Duration.ofMillis(LOOK_MILLIS)),
+                TimerCoalescer.millisToNext(Duration.ofMillis(LOOK_MILLIS)),
                 LOOK_MILLIS,
                 tick -> vertx.executeBlocking(this::look, false)));
     }
@@ -237,7 +237,7 @@ public final class PeerReportStage implements Stage, FaultCauseProvider, WriteRe
     }
 
     /** Returns the notices by which the nodes tell each other of their checks. */
-    public SentProbeCountReports checkNotices() {
+    public PeerProbeCountExchange checkNotices() {
         return checkNotices;
     }
 

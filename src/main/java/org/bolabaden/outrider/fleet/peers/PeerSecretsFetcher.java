@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.distribution.replication.ReplicationPeers;
-import org.bolabaden.outrider.config.registry.ObservedNodeAddresses;
+import org.bolabaden.outrider.config.registry.LocallyKnownNodeAddresses;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificateSource;
-import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificateStatus;
 import org.bolabaden.outrider.fleet.peers.auth.EncryptedKeyExchange;
 import org.bolabaden.outrider.fleet.peers.auth.PeerHmacKey;
 import org.bolabaden.outrider.fleet.peers.auth.PeerRequestNonces;
@@ -46,21 +46,21 @@ public final class PeerSecretsFetcher implements PeerCertificateSource, Replicat
     }
 
     /** Returns each peer's report of its certificates, and whether the peer answers. */
-    static List<PeerCertificates> of(Peers fleet) {
+    static List<PeerCertificateStatus> of(Peers fleet) {
         return fleet.members().stream()
-                .map(peer -> new PeerCertificates(
+                .map(peer -> new PeerCertificateStatus(
                         peer.node(),
                         switch (peer.contact()) {
-                            case UNKNOWN -> PeerCertificates.Contact.UNKNOWN;
-                            case UP -> PeerCertificates.Contact.UP;
-                            case DOWN -> PeerCertificates.Contact.DOWN;
+                            case UNKNOWN -> PeerCertificateStatus.Contact.UNKNOWN;
+                            case UP -> PeerCertificateStatus.Contact.UP;
+                            case DOWN -> PeerCertificateStatus.Contact.DOWN;
                         },
                         peer.heardView().flatMap(NodeReport::certificates)))
                 .toList();
     }
 
     @Override
-    public List<PeerCertificates> all() {
+    public List<PeerCertificateStatus> all() {
         return of(peers.fleet());
     }
 
@@ -80,7 +80,7 @@ public final class PeerSecretsFetcher implements PeerCertificateSource, Replicat
     }
 
     @Override
-    public ObservedNodeAddresses known() {
+    public LocallyKnownNodeAddresses known() {
         return peers.membership().known();
     }
 

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.SharedStoreSettings;
+import org.bolabaden.outrider.config.registry.settings.PeerStateStoreSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
@@ -88,15 +88,15 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
         share();
     }
 
-    private PeerStoreClient openClient(NodeSettings.Peers peers, SharedStoreSettings store, NodeName self) {
+    private PeerStoreClient openClient(NodeSettings.Peers peers, PeerStateStoreSettings store, NodeName self) {
         return switch (store) {
-            case SharedStoreSettings.Redis redis ->
+            case PeerStateStoreSettings.Redis redis ->
                 new RedisPeerStore(vertx, redis, peers.interval(), self, () -> address(redis), this);
-            case SharedStoreSettings.Etcd etcd -> new EtcdPeerStore(vertx, etcd, peers.interval(), self, this);
+            case PeerStateStoreSettings.Etcd etcd -> new EtcdPeerStore(vertx, etcd, peers.interval(), self, this);
         };
     }
 
-    private Optional<Endpoint> address(SharedStoreSettings.Redis redis) {
+    private Optional<Endpoint> address(PeerStateStoreSettings.Redis redis) {
         return redis.address().or(() -> inputs.primaries().apply(redis.service()));
     }
 

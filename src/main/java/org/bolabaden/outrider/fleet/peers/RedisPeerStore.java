@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.config.registry.settings.SharedStoreSettings;
+import org.bolabaden.outrider.config.registry.settings.PeerStateStoreSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
@@ -41,7 +41,7 @@ public final class RedisPeerStore extends PeerStoreClient {
     private static final int LARGEST_ANSWER = 8 * 1024 * 1024;
     private static final int NODES_PER_LOOK = 100;
 
-    private final SharedStoreSettings.Redis settings;
+    private final PeerStateStoreSettings.Redis settings;
     private final NodeName self;
     private final Supplier<Optional<Endpoint>> address;
     private final RedisConnector connector;
@@ -73,7 +73,7 @@ public final class RedisPeerStore extends PeerStoreClient {
      */
     public RedisPeerStore(
             Vertx vertx,
-            SharedStoreSettings.Redis settings,
+            PeerStateStoreSettings.Redis settings,
             Duration interval,
             NodeName self,
             Supplier<Optional<Endpoint>> address,

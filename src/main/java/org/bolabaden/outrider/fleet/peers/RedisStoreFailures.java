@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.peers;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.settings.SharedStoreSettings;
+import org.bolabaden.outrider.config.registry.settings.PeerStateStoreSettings;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.redis.RedisErrorReplyException;
 
@@ -31,7 +31,7 @@ final class RedisStoreFailures {
     }
 
     /** Returns the failure's message with a remedy. */
-    static String told(Throwable failure, SharedStoreSettings.Redis settings) {
+    static String told(Throwable failure, PeerStateStoreSettings.Redis settings) {
         String remedy =
                 switch (failure instanceof RedisErrorReplyException refused ? refused.code() : "") {
                     case "MOVED", "CROSSSLOT" ->

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.fleet.peers.auth.PeerAuthHandshake.Step;
 import org.bolabaden.outrider.fleet.peers.auth.PeerRequestNonces;
 import org.bolabaden.outrider.fleet.peers.auth.PeerToken;
 import org.bolabaden.outrider.support.internals.VertxLoops;
-import org.bolabaden.outrider.support.observe.AlignedTicks;
+import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,7 +122,7 @@ final class SinglePeerPoller implements AutoCloseable {
             } else {
                 listener.checkNotices()
                         .takeFor(peer)
-                        .ifPresent(checks -> headers.put(SentProbeCountReports.HEADER, checks));
+                        .ifPresent(checks -> headers.put(PeerProbeCountExchange.HEADER, checks));
             }
             if (patience.isPositive()) {
                 headers.put(PeerReportCollector.WAIT, Long.toString(patience.toMillis()));
@@ -179,7 +179,7 @@ final class SinglePeerPoller implements AutoCloseable {
     /** Returns the polling interval in whole milliseconds, shortened so that the answers come while this process is awake anyway. */
     private Duration interval() {
         return Duration.ofMillis(
-                Math.ceilDiv(AlignedTicks.pause(settings.interval()).toNanos(), 1_000_000));
+                Math.ceilDiv(TimerCoalescer.pause(settings.interval()).toNanos(), 1_000_000));
     }
 
     private Future<PeerClient.Answer> send(Map<String, String> headers, Duration within) {

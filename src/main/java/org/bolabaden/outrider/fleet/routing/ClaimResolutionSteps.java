@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.LocalAdvertisedRoutes;
-import org.bolabaden.outrider.fleet.discovery.PassthroughInputAdapter;
+import org.bolabaden.outrider.fleet.discovery.DiscoveryToPassthroughAdapter;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAddressTransitions;
@@ -121,13 +121,13 @@ record ClaimResolutionSteps(
                     Optional<LocalSniClaims> names = taken
                             ? facts.own()
                                     .traefik()
-                                    .map(reading -> PassthroughInputAdapter.own(
+                                    .map(reading -> DiscoveryToPassthroughAdapter.own(
                                             reading, all, facts.links().hops().resolved()))
                             : ownNames;
                     return PassthroughRouting.decide(
                             names,
                             ranked,
-                            PassthroughInputAdapter.fleet(all, choices, outages).closedTo(former),
+                            DiscoveryToPassthroughAdapter.fleet(all, choices, outages).closedTo(former),
                             facts.passing(),
                             facts.now());
                 });

@@ -12,12 +12,12 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.PassthroughInputAdapter;
+import org.bolabaden.outrider.fleet.discovery.DiscoveryToPassthroughAdapter;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelayStatus;
-import org.bolabaden.outrider.fleet.discovery.hops.StalledNodeMoveCauses;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeRenameOrReaddressDiagnostics;
 import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
@@ -128,12 +128,12 @@ public final class DiscoveredRouting {
         return Stream.of(
                         labelled.contests().causes(now).stream(),
                         state.causes(now),
-                        new UnclosableSessionCauses(state.running(), passed, memory.holders.holdings()).causes(now),
+                        new UnclosableSessionDiagnostics(state.running(), passed, memory.holders.holdings()).causes(now),
                         memory.holders.findings().flatMap(holders -> holders.causes(now)),
                         memory.gone.names().stream().flatMap(gone -> gone.causes(now)),
                         memory.pools.note(served, now).stream(),
                         labelled.taken().stream().map(port -> port.cause(now)),
-                        StalledNodeMoveCauses.of(memory.moves, now))
+                        NodeRenameOrReaddressDiagnostics.of(memory.moves, now))
                 .flatMap(Function.identity())
                 .toList();
     }
@@ -192,7 +192,7 @@ public final class DiscoveredRouting {
 
     /** Returns the routers of this node that no other node serves. */
     List<LocalOnlyRouter> home() {
-        return PassthroughInputAdapter.home(memory.own.traefik().home(), passed);
+        return DiscoveryToPassthroughAdapter.home(memory.own.traefik().home(), passed);
     }
 
     /** Returns the advice on the settings of this node's Traefik; empty if it was never read. */

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.fleet.gone.GoneServicesEvaluation;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
-import org.bolabaden.outrider.fleet.routing.names.RequestedHostPortTable;
+import org.bolabaden.outrider.fleet.routing.names.RequestedHostsAndPorts;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
@@ -87,10 +87,10 @@ public final class FleetRouting {
     public static RoutingDecision decide(FleetRoutingInput facts, PreviousRoutingState memory) {
         NodeSettings settings = facts.files().settings();
         if (settings.discovery().isEmpty()) {
-            RequestedHostPortTable names = RequestedHostPortTable.of(
-                    RequestedHostPortTable.written(facts.files().registry()));
+            RequestedHostsAndPorts names = RequestedHostsAndPorts.of(
+                    RequestedHostsAndPorts.written(facts.files().registry()));
             PlannedRouting planned = new PlannedRouting(
-                    names, List.of(), List.of(), AuxiliaryFilePlanner.none(settings), false, false, GoneServices.NONE);
+                    names, List.of(), List.of(), ExtraProxyFilePlanner.none(settings), false, false, GoneServices.NONE);
             return new RoutingDecision(facts.files(), planned, LocalRoutingReport.NONE, Optional.empty(), memory);
         }
         return new FleetRouting(facts, memory).decide();

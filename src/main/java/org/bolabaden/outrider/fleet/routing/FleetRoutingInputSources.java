@@ -47,7 +47,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
     private final NodeCaCertificates authorities = new NodeCaCertificates();
     private final AcmeChallengeRelay relay;
 
-    final RecoveredHaproxySettings rendered;
+    final SettingsFromHaproxyConfig rendered;
     final BindablePorts ports;
     private final StateLossRecovery recovery;
     private final Deadline waitForRecords = Deadline.after(RouteHolderLedger.LONGEST_WAIT);
@@ -82,8 +82,8 @@ final class FleetRoutingInputSources implements AutoCloseable {
         this.relay = new AcmeChallengeRelay(inputs.visitors());
         NodeSettings settings = inputs.files().get().settings();
         this.rendered = settings.discovery().isPresent()
-                ? RecoveredHaproxySettings.read(settings)
-                : RecoveredHaproxySettings.NONE;
+                ? SettingsFromHaproxyConfig.read(settings)
+                : SettingsFromHaproxyConfig.NONE;
         this.ports = new BindablePorts(saved.containers());
         this.recovery = new StateLossRecovery(settings, saved);
         this.links = new PeerConnectivityMonitor(
@@ -204,7 +204,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
                 wanted,
                 memory.ports,
                 settings.haproxy().tcpBind(),
-                port -> RecoveredHaproxySettings.read(settings).binds(port));
+                port -> SettingsFromHaproxyConfig.read(settings).binds(port));
         return wanted.stream()
                 .filter(port -> free.contains(port) || (recovery.isUnderWay() && rendered.binds(port)))
                 .collect(Collectors.toSet());

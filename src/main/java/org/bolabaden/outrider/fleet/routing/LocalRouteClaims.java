@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.HopSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.LocalAdvertisedRoutes;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
@@ -31,7 +31,7 @@ record LocalRouteClaims(
         List<PublishedPortService> containers,
         Optional<Instant> begun) {
 
-    static LocalRouteClaims restored(FleetAdvertisedRoutes saved, NodeName self, HopSecret mark, Instant now) {
+    static LocalRouteClaims restored(FleetAdvertisedRoutes saved, NodeName self, NodeForwardingSecret mark, Instant now) {
         Optional<NodeRouteAdvertisement> own =
                 Optional.ofNullable(saved.routes().get(self));
         PassthroughAdvertisement passed =

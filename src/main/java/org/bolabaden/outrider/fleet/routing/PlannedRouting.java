@@ -8,14 +8,14 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.HaproxyRelay;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniFailoverRelay;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReplicas;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
-import org.bolabaden.outrider.fleet.routing.names.RequestedHostPortTable;
+import org.bolabaden.outrider.fleet.routing.names.RequestedHostsAndPorts;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
-import org.bolabaden.outrider.fleet.traefik.PlannedAuxiliaryFiles;
+import org.bolabaden.outrider.fleet.traefik.PlannedExtraProxyFiles;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.plan.FleetPlanExtension;
+import org.bolabaden.outrider.plan.FleetRoutingPlan;
 import org.bolabaden.outrider.plan.Plan;
 
 /**
@@ -31,21 +31,21 @@ import org.bolabaden.outrider.plan.Plan;
  * @param gone the names whose container or node is gone
  */
 public record PlannedRouting(
-        RequestedHostPortTable names,
+        RequestedHostsAndPorts names,
         List<PassthroughService> passed,
-        List<HaproxyRelay> relays,
-        PlannedAuxiliaryFiles files,
+        List<SniFailoverRelay> relays,
+        PlannedExtraProxyFiles files,
         boolean awaitsNodes,
         boolean recovering,
         GoneServices gone)
-        implements FleetPlanExtension {
+        implements FleetRoutingPlan {
 
     /** The routing of a plan that is made without a routing decision. */
     public static final PlannedRouting NONE = new PlannedRouting(
-            RequestedHostPortTable.EMPTY,
+            RequestedHostsAndPorts.EMPTY,
             List.of(),
             List.of(),
-            PlannedAuxiliaryFiles.NONE,
+            PlannedExtraProxyFiles.NONE,
             false,
             false,
             GoneServices.NONE);
@@ -63,7 +63,7 @@ public record PlannedRouting(
                                 relay.backend(),
                                 relay.name().serviceNames().getFirst(),
                                 relay.links().stream()
-                                        .map(HaproxyRelay.Link::node)
+                                        .map(SniFailoverRelay.Link::node)
                                         .toList(),
                                 turn)))
                 .toList();
@@ -87,7 +87,7 @@ public record PlannedRouting(
     }
 
     /** Returns a copy with these small files. */
-    public PlannedRouting with(PlannedAuxiliaryFiles others) {
+    public PlannedRouting with(PlannedExtraProxyFiles others) {
         return new PlannedRouting(names, passed, relays, others, awaitsNodes, recovering, gone);
     }
 

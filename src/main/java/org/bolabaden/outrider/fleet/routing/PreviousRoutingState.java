@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.routes.HopSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAddressTransitions;
 import org.bolabaden.outrider.fleet.discovery.services.UnrequestedLoadBalancingNotices;
@@ -62,7 +62,7 @@ public final class PreviousRoutingState {
      *
      * @param mark becomes the mark of this node's requests, unless one was saved
      */
-    public static PreviousRoutingState of(SavedRouting saved, Configuration files, HopSecret mark, Instant now) {
+    public static PreviousRoutingState of(SavedRouting saved, Configuration files, NodeForwardingSecret mark, Instant now) {
         ConfiguredNodes members = ConfiguredNodes.of(files);
         FleetAdvertisedRoutes offers = new FleetAdvertisedRoutes(
                 saved.routesFor(members.self()), saved.containers().services(), members.nodes(), Map.of(), Set.of());

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.passthrough.RecentlyStoppedSni;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniNameReservation;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
@@ -48,8 +48,8 @@ record RankedAdvertisedRoutes(FleetAdvertisedRoutes all, List<HostClaimPrecedenc
                 .map(one ->
                         one.with(one.standing(), since.getOrDefault(one.name().toString(), one.since())))
                 .toList();
-        List<RecentlyStoppedSni> stopped = offers.passed().stopped().stream()
-                .map(one -> new RecentlyStoppedSni(
+        List<SniNameReservation> stopped = offers.passed().stopped().stream()
+                .map(one -> new SniNameReservation(
                         one.name(),
                         one.kind(),
                         one.priority(),

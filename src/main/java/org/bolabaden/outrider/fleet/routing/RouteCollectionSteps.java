@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.LocalAdvertisedRoutes;
-import org.bolabaden.outrider.fleet.discovery.PassthroughInputAdapter;
+import org.bolabaden.outrider.fleet.discovery.DiscoveryToPassthroughAdapter;
 import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
 import org.bolabaden.outrider.fleet.docker.LabelledHostsAndPorts;
@@ -82,7 +82,7 @@ record RouteCollectionSteps(
                 .map(reading -> steps.of(
                         LocalSniClaims.class,
                         List.of(reading.config(), reading.version(), reading.edge(), files, resolved()),
-                        () -> PassthroughInputAdapter.own(reading, files, resolved())));
+                        () -> DiscoveryToPassthroughAdapter.own(reading, files, resolved())));
     }
 
     RankedAdvertisedRoutes offers(LocalRouteClaims own, FleetRouteClaims before, GoneServiceLedger ledger) {

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.HostNameOwnersFile;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
@@ -34,7 +34,7 @@ import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
 import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
 import org.bolabaden.outrider.fleet.routing.names.ContainerRequestedHosts;
 import org.bolabaden.outrider.fleet.routing.names.GoneServiceRetention;
-import org.bolabaden.outrider.fleet.routing.names.RequestedHostPortTable;
+import org.bolabaden.outrider.fleet.routing.names.RequestedHostsAndPorts;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
@@ -42,7 +42,7 @@ import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
 import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
-import org.bolabaden.outrider.fleet.traefik.PlannedAuxiliaryFiles;
+import org.bolabaden.outrider.fleet.traefik.PlannedExtraProxyFiles;
 import org.bolabaden.outrider.fleet.traefik.UserDynamicFile;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
@@ -100,7 +100,7 @@ record RoutingDecisionAssembler(
                 holders);
     }
 
-    RequestedHostPortTable names(
+    RequestedHostsAndPorts names(
             ForwardingMethodSelector choices,
             FleetRouteClaims claims,
             HostNameOwners owners,
@@ -109,10 +109,10 @@ record RoutingDecisionAssembler(
             GoneServices gone) {
         Optional<TraefikConfig> traefik = facts.own().traefik().map(TraefikPollResult::config);
         return steps.of(
-                RequestedHostPortTable.class,
+                RequestedHostsAndPorts.class,
                 List.of(files, traefik, choices, claims, owners, labelled, passed.names(), gone),
-                () -> RequestedHostPortTable.of(Stream.concat(
-                        RequestedHostPortTable.written(files.registry()),
+                () -> RequestedHostsAndPorts.of(Stream.concat(
+                        RequestedHostsAndPorts.written(files.registry()),
                         new GoneServiceRetention(gone, claims)
                                 .among(new ContainerRequestedHosts(choices, owners, labelled, passed.names())
                                         .all(claims, traefik)))));
@@ -121,8 +121,8 @@ record RoutingDecisionAssembler(
     /** Returns why names that this node's labels and files ask for have no working router in its Traefik. */
     List<SiteRequestPathFault> labelFaults(ForwardingMethodSelector choices) {
         Optional<TraefikConfig> traefik = facts.own().traefik().map(TraefikPollResult::config);
-        EntryPoints visitors =
-                choices.own().map(NodeRouteAdvertisement::entryPoints).orElse(EntryPoints.UNKNOWN);
+        TraefikEntryPointNames visitors =
+                choices.own().map(NodeRouteAdvertisement::entryPoints).orElse(TraefikEntryPointNames.UNKNOWN);
         List<Container> running =
                 facts.own().docker().map(LocalPublishedServices::running).orElse(List.of());
         List<UserDynamicFile> provided =
@@ -142,20 +142,20 @@ record RoutingDecisionAssembler(
                 .all();
     }
 
-    PlannedAuxiliaryFiles ownFiles(
+    PlannedExtraProxyFiles ownFiles(
             ForwardingMethodSelector choices,
             NodeAddressTransitions moves,
             AcmeChallengeRelayStatus challenges,
             PassthroughRouting passed) {
         if (facts.recovering()) {
-            return PlannedAuxiliaryFiles.NONE;
+            return PlannedExtraProxyFiles.NONE;
         }
         String authorities = facts.own().authorities();
         OptionalInt relayPort = facts.own().relayPort();
         return steps.of(
-                PlannedAuxiliaryFiles.class,
+                PlannedExtraProxyFiles.class,
                 List.of(files, choices, moves.hops(), challenges, relayPort, passed, authorities),
-                () -> new AuxiliaryFilePlanner(files.settings())
+                () -> new ExtraProxyFilePlanner(files.settings())
                         .hop(choices.with(moves.hops()))
                         .challenges(challenges, relayPort)
                         .passed(passed)

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.config.registry.routes.HopSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.HealthyRoutes;
@@ -36,9 +36,9 @@ import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.FaultCauseProvider;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
-import org.bolabaden.outrider.support.observe.AlignedTicks;
+import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.ObservableValue;
@@ -50,7 +50,7 @@ import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
  * decision on. Other stages read it through the {@link RoutingView}. Without {@code discovery:} in watcher.yaml, the running
  * configuration is that of the files, and this stage starts no thread.
  */
-public final class RoutingStage implements Stage, FaultCauseProvider {
+public final class RoutingStage implements Stage, DiagnosticsProvider {
 
     private static final Duration PACE = Duration.ofSeconds(1);
     private static final Duration LONGEST_TURN = Duration.ofSeconds(60);
@@ -128,7 +128,7 @@ public final class RoutingStage implements Stage, FaultCauseProvider {
         PreviousRoutingState memory = PreviousRoutingState.of(
                 disk.last(),
                 inputs.files().get(),
-                sources.rendered.mark().orElseGet(HopSecret::random),
+                sources.rendered.mark().orElseGet(NodeForwardingSecret::random),
                 clock.instant());
         RoutingDecision first = FleetRouting.decide(sources.facts(memory, Map.of()), memory);
         first.discovered().stream()
@@ -177,7 +177,7 @@ public final class RoutingStage implements Stage, FaultCauseProvider {
         if (sources.areAtRest() && !now.memory().holders.ledger().waits()) {
             worker.mayRest();
         }
-        return AlignedTicks.pause(PACE);
+        return TimerCoalescer.pause(PACE);
     }
 
     private void save() {

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
-import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouterFile;
+import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -30,8 +30,8 @@ final class StateLossRecovery {
     StateLossRecovery(NodeSettings settings, SavedRouting saved) {
         underWay = settings.discovery().isPresent()
                 && saved.routes().isEmpty()
-                && AuxiliaryRouterFile.rendered(settings.templates()).stream()
-                        .anyMatch(rendered -> Files.exists(AuxiliaryRouterFile.HOP.beside(rendered)));
+                && OutriderOwnedRouterFile.rendered(settings.templates()).stream()
+                        .anyMatch(rendered -> Files.exists(OutriderOwnedRouterFile.HOP.beside(rendered)));
     }
 
     boolean isUnderWay() {

@@ -9,10 +9,10 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
-import org.bolabaden.outrider.fleet.traefik.model.TlsSafeEntryPoints;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPointsForTlsRouters;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
@@ -61,8 +61,8 @@ public record AcmeChallengeReachability(NodeSettings.Traefik traefik, TraefikCon
     /** Returns the name of the entry point for HTTPS visitors. */
     String secure() {
         return traefik.httpsEntryPoint()
-                .or(() -> TlsSafeEntryPoints.forHttps(running))
-                .orElse(TlsSafeEntryPoints.USUAL);
+                .or(() -> EntryPointsForTlsRouters.forHttps(running))
+                .orElse(EntryPointsForTlsRouters.USUAL);
     }
 
     private Optional<EntryPoint> plain() {
@@ -141,7 +141,7 @@ public record AcmeChallengeReachability(NodeSettings.Traefik traefik, TraefikCon
     }
 
     private Barrier ofMiddlewares() {
-        List<Middleware> all = RequestChainResolver.flatten(
+        List<Middleware> all = RouterChainResolver.flatten(
                 Protocol.HTTP,
                 running.http().middlewares(),
                 plain().map(EntryPoint::middlewares).orElse(List.of()));

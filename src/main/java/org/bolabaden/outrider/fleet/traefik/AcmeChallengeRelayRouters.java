@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.traefik;
 
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.routes.HopHeaders;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param marked true if all nodes mark their requests, so that {@link #HEADER} need not count from a visitor
  */
 public record AcmeChallengeRelayRouters(List<String> entryPoints, Endpoint relay, boolean oldRules, boolean marked)
-        implements AuxiliaryRouters {
+        implements OutriderOwnedRouters {
     /** The path at which a certificate authority fetches an HTTP-01 challenge. */
     public static final String PATH = "/.well-known/acme-challenge/";
     /** The header that marks Outrider's own challenge requests, so that Traefik does not send them back to Outrider. */
@@ -36,15 +36,15 @@ public record AcmeChallengeRelayRouters(List<String> entryPoints, Endpoint relay
     private static final int PRIORITY = 1_000_000;
 
     @Override
-    public AuxiliaryRouterFile file() {
-        return AuxiliaryRouterFile.CHALLENGES;
+    public OutriderOwnedRouterFile file() {
+        return OutriderOwnedRouterFile.CHALLENGES;
     }
 
     @Override
     public String text() {
         String header = oldRules ? "Headers" : "Header";
         String ofNode =
-                marked ? " && " + header + "Regexp(`" + HopHeaders.MARK + "`, `^" + HopHeaders.MARK_PREFIX + "`)" : "";
+                marked ? " && " + header + "Regexp(`" + NodeForwardingHeaders.MARK + "`, `^" + NodeForwardingHeaders.MARK_PREFIX + "`)" : "";
         String path = "PathPrefix(`" + PATH + "`) && ";
         String ofVisitor = path + "!(" + header + "Regexp(`" + HEADER + "`, `.`)" + ofNode + ")";
         String ofOutrider = path + header + "(`" + HEADER + "`, `" + OF_TRAEFIK + "`)" + ofNode;
@@ -52,8 +52,8 @@ public record AcmeChallengeRelayRouters(List<String> entryPoints, Endpoint relay
                 "servers", List.of(Map.of("url", "http://" + relay)),
                 "healthCheck", Map.of("path", PING, "interval", "3s", "timeout", "2s"));
         return new RouterYamlBuilder("challenges of HTTP-01 are answered for all nodes.")
-                .add(AuxiliaryRouter.http(":acme", ofVisitor, PRIORITY, ":acme").at(entryPoints))
-                .add(AuxiliaryRouter.http(":acme:here", ofOutrider, PRIORITY, OWN_HANDLER)
+                .add(OutriderOwnedRouter.http(":acme", ofVisitor, PRIORITY, ":acme").at(entryPoints))
+                .add(OutriderOwnedRouter.http(":acme:here", ofOutrider, PRIORITY, OWN_HANDLER)
                         .at(entryPoints))
                 .define(
                         ConfigElementKind.HTTP_SERVICE,

@@ -19,28 +19,28 @@ import org.bolabaden.outrider.support.names.Endpoint;
  */
 public record AcmeOrderChallengeRouters(
         AcmeChallengeReachability path, List<String> names, Endpoint listener, boolean validating, List<String> nodes)
-        implements AuxiliaryRouters {
+        implements OutriderOwnedRouters {
     private static final String NAME = ":acme:order";
     private static final String ALL = "HostSNI(`*`)";
 
     @Override
-    public AuxiliaryRouterFile file() {
-        return AuxiliaryRouterFile.ORDERS;
+    public OutriderOwnedRouterFile file() {
+        return OutriderOwnedRouterFile.ORDERS;
     }
 
     @Override
     public String text() {
         String rule = names.stream()
-                .map(AuxiliaryRouter::hostByPattern)
+                .map(OutriderOwnedRouter::hostByPattern)
                 .collect(Collectors.joining(" || ", "PathPrefix(`" + AcmeChallengeRelayRouters.PATH + "`) && (", ")"));
         boolean oldRules = path.running().oldRules().orElse(true);
-        AuxiliaryRouter.Route route = AuxiliaryRouter.http(NAME, rule, path.priority(), NAME);
-        AuxiliaryRouter plain =
+        OutriderOwnedRouter.Route route = OutriderOwnedRouter.http(NAME, rule, path.priority(), NAME);
+        OutriderOwnedRouter plain =
                 path.plainEntryPoints().isEmpty() ? route.atDefaultEntryPoints() : route.at(path.plainEntryPoints());
         RouterYamlBuilder file = new RouterYamlBuilder(
                         "while the fleet orders certificates for these names, it answers their challenges.")
                 .add(plain.inNewSyntax(oldRules))
-                .add(AuxiliaryRouter.http(NAME + ":tls", rule, path.priority(), NAME)
+                .add(OutriderOwnedRouter.http(NAME + ":tls", rule, path.priority(), NAME)
                         .at(List.of(path.secure()))
                         .withTls()
                         .inNewSyntax(oldRules))
@@ -53,7 +53,7 @@ public record AcmeOrderChallengeRouters(
     }
 
     private void take(RouterYamlBuilder file, String entryPoint, String rule) {
-        file.add(AuxiliaryRouter.tcp(NAME, rule, 1, NAME).at(List.of(entryPoint)))
+        file.add(OutriderOwnedRouter.tcp(NAME, rule, 1, NAME).at(List.of(entryPoint)))
                 .define(ConfigElementKind.TCP_SERVICE, NAME, servers("address", listener.toString()));
     }
 

@@ -78,12 +78,12 @@ final class ApiConnection implements AutoCloseable {
      * Sends a GET for a path with its query. If Traefik has closed the kept connection, the request is repeated once on
      * a new one.
      */
-    TraefikHttp.Answer fetch(String path) throws IOException {
+    TraefikHttpClient.Answer fetch(String path) throws IOException {
         HttpExchange kept = exchange;
         if (kept != null) {
             try {
                 return ask(kept, path);
-            } catch (TraefikHttp.StatusException | SocketTimeoutException failed) {
+            } catch (TraefikHttpClient.StatusException | SocketTimeoutException failed) {
                 throw failed;
             } catch (IOException closed) {
                 return ask(connect(), path);
@@ -92,7 +92,7 @@ final class ApiConnection implements AutoCloseable {
         return ask(connect(), path);
     }
 
-    private TraefikHttp.Answer ask(HttpExchange open, String path) throws IOException {
+    private TraefikHttpClient.Answer ask(HttpExchange open, String path) throws IOException {
         exchange = open;
         try {
             // Asks for gzip, since decrypting a long uncompressed list is the largest cost of a poll.
@@ -108,7 +108,7 @@ final class ApiConnection implements AutoCloseable {
                     "Connection",
                     "keep-alive");
             int status = open.ask(HttpMethod.GET, path, headers, new byte[0]);
-            return TraefikHttp.answer(status, () -> open, open::header, TraefikHttp.Answer.NONE);
+            return TraefikHttpClient.answer(status, () -> open, open::header, TraefikHttpClient.Answer.NONE);
         } catch (IOException | RuntimeException failed) {
             close();
             throw failed;

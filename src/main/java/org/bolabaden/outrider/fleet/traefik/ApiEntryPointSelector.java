@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.traefik.model.TlsSafeEntryPoints;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPointsForTlsRouters;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Chooses the entry points of Outrider's own router to Traefik's API. Not thread-safe.
  *
- * <p>That router has TLS, so it must stay off the ports of mail servers and databases ({@link TlsSafeEntryPoints}). But only
+ * <p>That router has TLS, so it must stay off the ports of mail servers and databases ({@link EntryPointsForTlsRouters}). But only
  * the API tells which entry points there are. So the router first names those that worked last time, or that
  * watcher.yaml names, or {@code websecure}. While Traefik does not load it, the other usual names follow. Traefik's
  * default entry points are the last resort, and the router leaves them as soon as the API has answered or refused.
@@ -119,10 +119,10 @@ final class ApiEntryPointSelector {
     /** Keeps only entry points that this configuration has, and at which a TLS router does no harm. */
     void confine(NodeSettings.Traefik settings, TraefikConfig running) {
         Predicate<String> harmless =
-                name -> running.entryPoints().containsKey(name) && !TlsSafeEntryPoints.passesAtOnce(running, name);
+                name -> running.entryPoints().containsKey(name) && !EntryPointsForTlsRouters.passesAtOnce(running, name);
         List<String> tried = needsDefaults() ? List.of() : names(settings);
         List<String> forVisitors =
-                TlsSafeEntryPoints.forHttps(running).isPresent() ? TlsSafeEntryPoints.forVisitors(running) : List.of();
+                EntryPointsForTlsRouters.forHttps(running).isPresent() ? EntryPointsForTlsRouters.forVisitors(running) : List.of();
         List<String> all = running.entryPoints().values().stream()
                 .filter(entryPoint -> !entryPoint.udp())
                 .map(entryPoint -> entryPoint.name())

@@ -29,8 +29,8 @@ record ApiRouterFile(
         List<String> entryPoints,
         boolean atDefaults,
         boolean unlogged)
-        implements AuxiliaryRouters {
-    static final String NAME = AuxiliaryRouterFile.API.fileName();
+        implements OutriderOwnedRouters {
+    static final String NAME = OutriderOwnedRouterFile.API.fileName();
 
     /**
      * The ALPN protocol that the TLS options of Outrider's API router prefer. A handshake that selects it shows that
@@ -51,8 +51,8 @@ record ApiRouterFile(
     static final int NOT_LOCAL = 412;
 
     @Override
-    public AuxiliaryRouterFile file() {
-        return AuxiliaryRouterFile.API;
+    public OutriderOwnedRouterFile file() {
+        return OutriderOwnedRouterFile.API;
     }
 
     @Override
@@ -71,7 +71,7 @@ record ApiRouterFile(
                         ":api:password",
                         Map.of("basicAuth", Map.of("users", List.of(key.htpasswd()))));
         Stream.concat(
-                        atDefaults ? routers(":api", key, AuxiliaryRouter.Route::atDefaultEntryPoints) : Stream.empty(),
+                        atDefaults ? routers(":api", key, OutriderOwnedRouter.Route::atDefaultEntryPoints) : Stream.empty(),
                         entryPoints.isEmpty()
                                 ? Stream.empty()
                                 : routers(":api:named", key, route -> route.at(entryPoints)))
@@ -88,14 +88,14 @@ record ApiRouterFile(
                 .toList();
     }
 
-    private static Stream<AuxiliaryRouter> routers(
-            String name, ApiRouterCredentials key, Function<AuxiliaryRouter.Route, AuxiliaryRouter> listening) {
+    private static Stream<OutriderOwnedRouter> routers(
+            String name, ApiRouterCredentials key, Function<OutriderOwnedRouter.Route, OutriderOwnedRouter> listening) {
         String rule = "Host(`" + key.host() + "`)";
         return Stream.of(
                         listening
-                                .apply(AuxiliaryRouter.http(name, rule, 1_000_000, "api@internal"))
+                                .apply(OutriderOwnedRouter.http(name, rule, 1_000_000, "api@internal"))
                                 .with("middlewares", List.of(":api:local", ":api:password", ":api")),
-                        listening.apply(AuxiliaryRouter.http(name + ":off", rule, 999_999, "noop@internal")))
+                        listening.apply(OutriderOwnedRouter.http(name + ":off", rule, 999_999, "noop@internal")))
                 .map(router -> router.with("tls", Map.of("options", ":api")));
     }
 }

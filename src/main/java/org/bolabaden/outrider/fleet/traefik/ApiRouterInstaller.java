@@ -43,7 +43,7 @@ final class ApiRouterInstaller {
      * @param addresses this machine's addresses
      */
     void keep(Path rendered, NodeSettings.Traefik settings, List<InetAddress> addresses) throws IOException {
-        Path file = AuxiliaryRouterFile.API.beside(rendered);
+        Path file = OutriderOwnedRouterFile.API.beside(rendered);
         if (last.isEmpty() && Files.isReadable(file)) {
             entryPoints.resume(
                     ApiRouterFile.entryPointsIn(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
@@ -61,7 +61,7 @@ final class ApiRouterInstaller {
     }
 
     private void writeIfChanged(Path rendered, NodeSettings.Traefik settings) throws IOException {
-        Path file = AuxiliaryRouterFile.API.beside(rendered);
+        Path file = OutriderOwnedRouterFile.API.beside(rendered);
         Written next = new Written(
                 file,
                 new ApiRouterFile(key, sources, entryPoints.names(settings), entryPoints.needsDefaults(), unlogged));
@@ -82,6 +82,6 @@ final class ApiRouterInstaller {
 
     /** Returns true if this or an earlier process has written the file. */
     static boolean exists(Path rendered) {
-        return Files.exists(AuxiliaryRouterFile.API.beside(rendered));
+        return Files.exists(OutriderOwnedRouterFile.API.beside(rendered));
     }
 }

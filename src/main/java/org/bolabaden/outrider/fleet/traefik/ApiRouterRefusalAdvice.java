@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
@@ -51,7 +51,7 @@ final class ApiRouterRefusalAdvice {
                 .collect(Collectors.toSet());
         return http.middlewares().keySet().stream()
                 .filter(name -> !listed.contains(name))
-                .filter(name -> RequestChainResolver.flatten(Protocol.HTTP, http.middlewares(), List.of(name)).stream()
+                .filter(name -> RouterChainResolver.flatten(Protocol.HTTP, http.middlewares(), List.of(name)).stream()
                         .anyMatch(Middleware::guards))
                 .toList();
     }

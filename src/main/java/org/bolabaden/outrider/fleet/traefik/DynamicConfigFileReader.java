@@ -33,7 +33,7 @@ public final class DynamicConfigFileReader {
 
     private static final Set<String> OWN_FILES = Stream.concat(
                     Stream.of(CertificatePaths.TRAEFIK_FILE),
-                    Stream.of(AuxiliaryRouterFile.values()).map(AuxiliaryRouterFile::fileName))
+                    Stream.of(OutriderOwnedRouterFile.values()).map(OutriderOwnedRouterFile::fileName))
             .collect(Collectors.toUnmodifiableSet());
 
     private Map<Path, Optional<String>> texts = Map.of();

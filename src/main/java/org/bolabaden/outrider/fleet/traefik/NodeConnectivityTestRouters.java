@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param listener where HAProxy listens for the PROXY hop; empty if it does not
  */
 public record NodeConnectivityTestRouters(List<String> entryPoints, List<String> nodes, Optional<Endpoint> listener)
-        implements AuxiliaryRouters {
+        implements OutriderOwnedRouters {
     /**
      * The TLS server name that tests whether an address is an entry point for visitors. Traefik closes the connection
      * only if it is.
@@ -56,8 +56,8 @@ public record NodeConnectivityTestRouters(List<String> entryPoints, List<String>
     }
 
     @Override
-    public AuxiliaryRouterFile file() {
-        return AuxiliaryRouterFile.HOP;
+    public OutriderOwnedRouterFile file() {
+        return OutriderOwnedRouterFile.HOP;
     }
 
     @Override
@@ -79,7 +79,7 @@ public record NodeConnectivityTestRouters(List<String> entryPoints, List<String>
 
     private static void add(
             RouterYamlBuilder file, String name, String rule, List<String> entryPoints, List<?> servers) {
-        file.add(AuxiliaryRouter.tcp(name, rule, PRIORITY, name).at(entryPoints).passingTlsThrough())
+        file.add(OutriderOwnedRouter.tcp(name, rule, PRIORITY, name).at(entryPoints).passingTlsThrough())
                 .define(ConfigElementKind.TCP_SERVICE, name, Map.of("loadBalancer", Map.of("servers", servers)));
     }
 }

@@ -31,7 +31,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  */
 public record PassthroughRouters(
         List<Tcp> tcp, List<Misdirected> misdirected, Map<Integer, String> proofs, long mark, boolean oldRules)
-        implements AuxiliaryRouters {
+        implements OutriderOwnedRouters {
     /** Begins the name of a router whose connections come back to this node, and so need no lease. */
     public static final String OWN = "own:";
 
@@ -83,7 +83,7 @@ public record PassthroughRouters(
     private static String written(List<NodeSettings.Template> templates) throws IOException {
         StringBuilder text = new StringBuilder();
         for (Path rendered : DynamicConfigFileReader.rendered(templates)) {
-            Path file = AuxiliaryRouterFile.PASSED.beside(rendered);
+            Path file = OutriderOwnedRouterFile.PASSED.beside(rendered);
             if (Files.exists(file)) {
                 text.append(Files.readString(file));
             }
@@ -122,8 +122,8 @@ public record PassthroughRouters(
     }
 
     @Override
-    public AuxiliaryRouterFile file() {
-        return AuxiliaryRouterFile.PASSED;
+    public OutriderOwnedRouterFile file() {
+        return OutriderOwnedRouterFile.PASSED;
     }
 
     @Override
@@ -154,7 +154,7 @@ public record PassthroughRouters(
         String service = router.owner()
                 .map(owner -> (router.name().startsWith(OWN) ? BACK : TO) + owner.host() + ":" + owner.port())
                 .orElse(CLOSED + mark);
-        file.add(AuxiliaryRouter.tcp(PREFIX + router.name(), router.rule(), router.priority(), service)
+        file.add(OutriderOwnedRouter.tcp(PREFIX + router.name(), router.rule(), router.priority(), service)
                 .at(List.of(router.entryPoint()))
                 .passingTlsThrough());
         router.owner()
@@ -169,10 +169,10 @@ public record PassthroughRouters(
      * visitor. It has a dummy {@code Host}, since a rule without one takes the connections of {@code HostSNI(`*`)}.
      */
     private void add(Misdirected router, RouterYamlBuilder file) {
-        String host = AuxiliaryRouter.hostByPattern(router.host());
+        String host = OutriderOwnedRouter.hostByPattern(router.host());
         String rule = "Host(`misdirected.outrider.invalid`) || "
                 + (router.condition().isEmpty() ? host : "(" + host + " && (" + router.condition() + "))");
-        file.add(AuxiliaryRouter.http(PREFIX + router.name(), rule, router.priority(), "noop@internal")
+        file.add(OutriderOwnedRouter.http(PREFIX + router.name(), rule, router.priority(), "noop@internal")
                         .at(List.of(router.entryPoint()))
                         .withTls()
                         .with("middlewares", List.of(MISDIRECTED))

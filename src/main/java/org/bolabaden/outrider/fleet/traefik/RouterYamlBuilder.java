@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
 
-/** Collects what one {@link AuxiliaryRouterFile} defines, and prints it as YAML. Every text is quoted here, and nowhere else. */
+/** Collects what one {@link OutriderOwnedRouterFile} defines, and prints it as YAML. Every text is quoted here, and nowhere else. */
 final class RouterYamlBuilder {
     private final String purpose;
     private final Map<ConfigElementKind, Map<String, Map<String, ?>>> definitions =
@@ -20,13 +20,13 @@ final class RouterYamlBuilder {
         this.purpose = purpose;
     }
 
-    RouterYamlBuilder add(AuxiliaryRouter router) {
+    RouterYamlBuilder add(OutriderOwnedRouter router) {
         return define(router.kind(), router.name(), router.keys());
     }
 
     /** Adds a service, a middleware or TLS options. */
     RouterYamlBuilder define(ConfigElementKind kind, String name, Map<String, ?> keys) {
-        AuxiliaryRouterFile.requireOwnName(name);
+        OutriderOwnedRouterFile.requireOwnName(name);
         definitions.computeIfAbsent(kind, _ -> new LinkedHashMap<>()).put(name, keys);
         return this;
     }

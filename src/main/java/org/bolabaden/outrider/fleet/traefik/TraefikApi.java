@@ -44,7 +44,7 @@ public final class TraefikApi {
      * The last answer of Traefik's overview API, raw and parsed. It is fetched every second, and parsed only if it has
      * changed.
      */
-    private record Overview(TraefikHttp.Answer answer, JsonNode counts) {}
+    private record Overview(TraefikHttpClient.Answer answer, JsonNode counts) {}
 
     TraefikApi(URI base, Optional<ApiConnection> own) {
         this(base, own, Map.of());
@@ -117,7 +117,7 @@ public final class TraefikApi {
      */
     public JsonNode overview() throws IOException {
         Overview last = overview;
-        TraefikHttp.Answer answer = fetch("overview", last == null ? TraefikHttp.Answer.NONE : last.answer());
+        TraefikHttpClient.Answer answer = fetch("overview", last == null ? TraefikHttpClient.Answer.NONE : last.answer());
         Overview now =
                 last != null && last.answer().equals(answer) ? last : new Overview(answer, json("overview", answer));
         overview = now;
@@ -169,17 +169,17 @@ public final class TraefikApi {
     }
 
     /** Returns the unparsed pages of a list, with the entries whose name or rule contains the search word. */
-    List<TraefikHttp.Answer> pages(String path, String search) throws IOException {
+    List<TraefikHttpClient.Answer> pages(String path, String search) throws IOException {
         return pages(path, search, List.of());
     }
 
     /** Returns the pages of a list that was read before. An unchanged page takes no new memory. */
-    List<TraefikHttp.Answer> pages(String path, String search, List<TraefikHttp.Answer> last) throws IOException {
-        List<TraefikHttp.Answer> all = new ArrayList<>();
+    List<TraefikHttpClient.Answer> pages(String path, String search, List<TraefikHttpClient.Answer> last) throws IOException {
+        List<TraefikHttpClient.Answer> all = new ArrayList<>();
         String filter = search.isEmpty() ? "" : "&search=" + URLEncoder.encode(search, StandardCharsets.UTF_8);
         int page = 1;
         while (all.size() < MAX_PAGES) {
-            TraefikHttp.Answer known = all.size() < last.size() ? last.get(all.size()) : TraefikHttp.Answer.NONE;
+            TraefikHttpClient.Answer known = all.size() < last.size() ? last.get(all.size()) : TraefikHttpClient.Answer.NONE;
             all.add(fetch(path + "?per_page=" + PER_PAGE + "&page=" + page + filter, known));
             int next = all.getLast()
                     .nextPage()
@@ -195,9 +195,9 @@ public final class TraefikApi {
         throw new IOException(base + "/api/" + path + " has more than " + MAX_PAGES + " pages");
     }
 
-    List<JsonNode> entries(String path, List<TraefikHttp.Answer> pages) throws IOException {
+    List<JsonNode> entries(String path, List<TraefikHttpClient.Answer> pages) throws IOException {
         List<JsonNode> all = new ArrayList<>();
-        for (TraefikHttp.Answer page : pages) {
+        for (TraefikHttpClient.Answer page : pages) {
             JsonNode list = json(path, page);
             if (!list.isArray()) {
                 throw new IOException(base + "/api/" + path + " does not return a list");
@@ -211,17 +211,17 @@ public final class TraefikApi {
         return json(path, fetch(path));
     }
 
-    private TraefikHttp.Answer fetch(String path) throws IOException {
-        return fetch(path, TraefikHttp.Answer.NONE);
+    private TraefikHttpClient.Answer fetch(String path) throws IOException {
+        return fetch(path, TraefikHttpClient.Answer.NONE);
     }
 
-    private TraefikHttp.Answer fetch(String path, TraefikHttp.Answer last) throws IOException {
+    private TraefikHttpClient.Answer fetch(String path, TraefikHttpClient.Answer last) throws IOException {
         return own.isPresent()
                 ? own.get().fetch("/api/" + path)
-                : TraefikHttp.json(URI.create(base + "/api/" + path), headers, last);
+                : TraefikHttpClient.json(URI.create(base + "/api/" + path), headers, last);
     }
 
-    private JsonNode json(String path, TraefikHttp.Answer answer) throws IOException {
+    private JsonNode json(String path, TraefikHttpClient.Answer answer) throws IOException {
         try {
             return JsonTrees.parse(answer.text());
         } catch (JsonProcessingException other) {

@@ -86,7 +86,7 @@ public final class TraefikApiListReader {
         }
     }
 
-    private record Parsed(List<TraefikHttp.Answer> pages, List<JsonNode> entries) {}
+    private record Parsed(List<TraefikHttpClient.Answer> pages, List<JsonNode> entries) {}
 
     private record Whole(URI from, Deadline stale, Lists lists) {}
 
@@ -252,7 +252,7 @@ public final class TraefikApiListReader {
 
     private List<JsonNode> list(TraefikApi api, String path, String search) throws IOException {
         Parsed last = parsed.get(path + search);
-        List<TraefikHttp.Answer> pages = api.pages(path, search, last == null ? List.of() : last.pages());
+        List<TraefikHttpClient.Answer> pages = api.pages(path, search, last == null ? List.of() : last.pages());
         if (last == null || !last.pages().equals(pages)) {
             last = new Parsed(pages, api.entries(path, pages));
             parsed.put(path + search, last);

@@ -25,7 +25,7 @@ final class TraefikApiLocator {
     // The address of Traefik's API if its settings have only `api: {insecure: true}`.
     private static final URI USUAL = URI.create("http://127.0.0.1:8080");
 
-    private final RoutedApiClient own;
+    private final TraefikApiRouterClient own;
     private Optional<TraefikApi> answering = Optional.empty();
     private List<URI> searched = List.of();
     private Map<String, String> sentKey = Map.of();
@@ -60,7 +60,7 @@ final class TraefikApiLocator {
     }
 
     TraefikApiLocator(RouterWriter writer) {
-        this.own = new RoutedApiClient(writer);
+        this.own = new TraefikApiRouterClient(writer);
     }
 
     /** The address that the settings give for the API. */
@@ -82,7 +82,7 @@ final class TraefikApiLocator {
      * Reads from the first place that answers.
      *
      * @param edge where visitors reach Traefik; empty: only the addresses in the settings are asked
-     * @param key the {@link ApiKeyLookup}, which are sent only to an address of the settings
+     * @param key the {@link ApiAuthHeaderFinder}, which are sent only to an address of the settings
      * @param refused explains the status with which an entry point's middleware answered
      */
     <T> T read(
@@ -166,7 +166,7 @@ final class TraefikApiLocator {
             return read;
         } catch (IOException failed) {
             api.disconnect();
-            // Forget a failed connection through Outrider's own router. RoutedApiClient then searches for a new one,
+            // Forget a failed connection through Outrider's own router. TraefikApiRouterClient then searches for a new one,
             // and
             // pauses after a refusal.
             answering = answering.filter(last -> !last.isOwnRouter());

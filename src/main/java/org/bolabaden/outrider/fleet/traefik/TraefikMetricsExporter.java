@@ -64,7 +64,7 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
     private boolean readSinceTaken;
 
     private int failures;
-    private TraefikHttp.Answer lastPage = TraefikHttp.Answer.NONE;
+    private TraefikHttpClient.Answer lastPage = TraefikHttpClient.Answer.NONE;
     private @Nullable TraefikCounters parsed;
     private volatile CountDownLatch nextReading = new CountDownLatch(1);
     private volatile long changedAt = System.nanoTime();
@@ -160,7 +160,7 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
             return;
         }
         try {
-            TraefikHttp.Answer page = TraefikHttp.metrics(from.get(), TraefikCounters.RELEVANT, lastPage);
+            TraefikHttpClient.Answer page = TraefikHttpClient.metrics(from.get(), TraefikCounters.RELEVANT, lastPage);
             if (parsed == null || !page.equals(lastPage)) {
                 parsed = read(page.text());
                 lastPage = page;
@@ -272,7 +272,7 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
         try {
             return from.isPresent()
                     && UnfinishedRequests.areNone(
-                            TraefikHttp.metrics(from.get(), UnfinishedRequests.METRICS, TraefikHttp.Answer.NONE)
+                            TraefikHttpClient.metrics(from.get(), UnfinishedRequests.METRICS, TraefikHttpClient.Answer.NONE)
                                     .text(),
                             traefikServices);
         } catch (IOException silent) {

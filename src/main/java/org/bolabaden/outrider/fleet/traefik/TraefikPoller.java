@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.ratelimit.RecentTraefikLatency;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
-import org.bolabaden.outrider.support.observe.AlignedTicks;
+import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
@@ -265,7 +265,7 @@ public final class TraefikPoller implements Stage {
             return Collections.max(List.of(BETWEEN_QUICK_LOOKS, Duration.ofNanos(System.nanoTime() - beganNanos)));
         }
         Duration pause = resting && settled.hasPassed() && reader.api().isPresent() ? PACE : BETWEEN_LOOKS;
-        return Collections.min(List.of(began.plus(pause).remaining(), AlignedTicks.pause(pause)));
+        return Collections.min(List.of(began.plus(pause).remaining(), TimerCoalescer.pause(pause)));
     }
 
     private boolean isAtRest(Configuration now) {

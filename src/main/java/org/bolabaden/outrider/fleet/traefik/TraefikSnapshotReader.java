@@ -65,7 +65,7 @@ final class TraefikSnapshotReader {
             last.set(search.read(
                     settings,
                     edge,
-                    ApiKeyLookup.of(provided),
+                    ApiAuthHeaderFinder.of(provided),
                     api -> read(api, settings, provided),
                     status -> ApiRouterRefusalAdvice.explain(
                             status, before.running().orElse(TraefikConfig.EMPTY), provided)));

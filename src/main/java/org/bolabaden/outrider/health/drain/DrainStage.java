@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
 import org.bolabaden.outrider.support.files.MonitoredStateWriter;
-import org.bolabaden.outrider.support.files.WriteRetryable;
+import org.bolabaden.outrider.support.files.FailedWriteRetrier;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
  * Keeps this node's drains in memory and on the disk, and merges them with the other nodes' drains. Safe for use by
  * several threads. Methods that change drains write a file; the others never block.
  */
-public final class DrainStage implements WriteRetryable {
+public final class DrainStage implements FailedWriteRetrier {
     private final DrainFile file;
     private final NodeName self;
     private final Supplier<? extends PeerDrainSupplier> others;

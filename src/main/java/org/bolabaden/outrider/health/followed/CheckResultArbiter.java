@@ -14,7 +14,7 @@ import org.bolabaden.outrider.health.probe.ProbeResultDetails;
  * succeeded before, and a wrong answer only if a right one has come before. Until then HAProxy's report stands in.
  *
  * <p>MySQL and sshd block a host that keeps connecting without a login, but a connection that fails counts against no host. So a server
- * that is checked {@linkplain FollowedHaproxyServer.Checking#IN_DOUBT in doubt} takes one connection at the start, and one after each outage.
+ * that is checked {@linkplain ExistingHaproxyServerRef.Checking#IN_DOUBT in doubt} takes one connection at the start, and one after each outage.
  */
 final class CheckResultArbiter {
     // After a needless connection, HAProxy's failures cause no other for this long.

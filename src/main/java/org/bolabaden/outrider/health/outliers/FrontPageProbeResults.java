@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.HopHeaders;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -57,7 +57,7 @@ record FrontPageProbeResults(Instant asked, Map<BackendId, String> failing, Set<
     }
 
     /** Returns false for a single backend, and for a route that must get no request. */
-    static boolean canCompare(EligibleBackends twins) {
+    static boolean canCompare(HealthyUndrainedBackends twins) {
         return twins.up().size() > 1
                 && (twins.service().route().isEmpty()
                         || twins.up().stream()
@@ -67,7 +67,7 @@ record FrontPageProbeResults(Instant asked, Map<BackendId, String> failing, Set<
 
     /** Requests the front page from all twins at once. */
     static CompletableFuture<FrontPageProbeResults> ask(
-            EligibleBackends twins, OutlierStage.Prober prober, Instant now) {
+            HealthyUndrainedBackends twins, OutlierStage.Prober prober, Instant now) {
         Map<BackendId, List<CompletableFuture<ProbeResult>>> asked = new HashMap<>();
         for (Backend backend : twins.up()) {
             asked.put(
@@ -143,7 +143,7 @@ record FrontPageProbeResults(Instant asked, Map<BackendId, String> failing, Set<
                         path(service),
                         host,
                         service.route()
-                                .map(route -> HopHeaders.ofLastHop(
+                                .map(route -> NodeForwardingHeaders.ofLastHop(
                                         route.askedName(),
                                         route.variants().getFirst().terms(),
                                         route.mark()))

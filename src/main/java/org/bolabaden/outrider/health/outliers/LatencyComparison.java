@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
-import org.bolabaden.outrider.config.registry.routes.HopHeaders;
+import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 
 /**
@@ -41,13 +41,13 @@ record LatencyComparison(double own, double twin) {
     }
 
     /** Returns false if no request may be sent, or a login would answer it. */
-    static boolean canTell(EligibleBackends twins) {
+    static boolean canTell(HealthyUndrainedBackends twins) {
         return FrontPageProbeResults.canCompare(twins)
-                && twins.service().route().stream().allMatch(route -> route.guard() == GuardMiddlewareKind.NONE);
+                && twins.service().route().stream().allMatch(route -> route.guard() == InterceptingMiddlewareKind.NONE);
     }
 
     /** Asks each copy once. The result does not wait for a copy that has lost, since its queue may be long. */
-    static CompletableFuture<LatencyComparison> run(EligibleBackends twins, OutlierStage.Prober prober, int number) {
+    static CompletableFuture<LatencyComparison> run(HealthyUndrainedBackends twins, OutlierStage.Prober prober, int number) {
         long began = System.nanoTime();
         Map<Boolean, List<CompletableFuture<ProbeResult>>> asked = twins.up().stream()
                 .collect(Collectors.partitioningBy(
@@ -85,7 +85,7 @@ record LatencyComparison(double own, double twin) {
     }
 
     private static double twinTime(ProbeResult result) {
-        return result.passed() && result.status() < 500 && result.status() != HopHeaders.ABSENT
+        return result.passed() && result.status() < 500 && result.status() != NodeForwardingHeaders.ABSENT
                 ? ownTime(result)
                 : NEVER;
     }

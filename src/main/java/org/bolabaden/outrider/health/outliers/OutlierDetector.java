@@ -89,7 +89,7 @@ final class OutlierDetector {
      * Decides which backends are suspected or ejected. The evidence is the outcomes
      * of visitors' requests, and of Outrider's own requests for the front page.
      */
-    void judge(EligibleBackends twins, Instant now) {
+    void judge(HealthyUndrainedBackends twins, Instant now) {
         forgetWhatChecksExplain(twins, now);
         if (recent.hasFailures() || !suspicions.isEmpty() || now.isBefore(middlewareSuspectUntil)) {
             weighFailures(twins, now);
@@ -100,7 +100,7 @@ final class OutlierDetector {
         }
     }
 
-    private void weighFailures(EligibleBackends twins, Instant now) {
+    private void weighFailures(HealthyUndrainedBackends twins, Instant now) {
         Set<BackendId> serving = serving(twins);
         boolean blocked = now.isBefore(middlewareSuspectUntil)
                 && serving.size() > 1
@@ -132,7 +132,7 @@ final class OutlierDetector {
     }
 
     /** The proxies count the comparisons of all nodes too. Where no twin serves its front page, one must not bring on the next. */
-    private boolean hasNewFailures(EligibleBackends twins) {
+    private boolean hasNewFailures(HealthyUndrainedBackends twins) {
         int copies = twins.up().size();
         return !pages.failing().keySet().containsAll(twins.ids())
                 || recent.since(pages.asked(), twins.ids()).bad()
@@ -143,7 +143,7 @@ final class OutlierDetector {
         return (suspicious && recent.hasPooledFailures()) || (isCountedApart(now) && !suspicions.isEmpty());
     }
 
-    private void forgetWhatChecksExplain(EligibleBackends twins, Instant now) {
+    private void forgetWhatChecksExplain(HealthyUndrainedBackends twins, Instant now) {
         Set<BackendId> up = twins.ids();
         twins.service().backends().stream()
                 .map(Backend::id)
@@ -160,7 +160,7 @@ final class OutlierDetector {
     }
 
     private Optional<OutlierState> next(
-            Backend backend, @Nullable OutlierState before, EligibleBackends twins, Instant now) {
+            Backend backend, @Nullable OutlierState before, HealthyUndrainedBackends twins, Instant now) {
         Set<BackendId> trusted = new HashSet<>(twins.ids());
         trusted.removeAll(suspicions.keySet());
         trusted.remove(backend.id());
@@ -262,7 +262,7 @@ final class OutlierDetector {
         return outcomes.bad() >= SUSPICIOUS_FAILURES && outcomes.badShare() >= SUSPICIOUS_SHARE;
     }
 
-    private Set<BackendId> serving(EligibleBackends twins) {
+    private Set<BackendId> serving(HealthyUndrainedBackends twins) {
         Set<BackendId> serving = new HashSet<>(twins.ids());
         serving.removeAll(having(Ejection.class));
         return serving;

@@ -29,8 +29,8 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.FaultCauseProvider;
-import org.bolabaden.outrider.support.observe.AlignedTicks;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * Looks at the proxies' counters once a second on a thread of its own, and keeps an {@link OutlierDetector} for each site
  * that has visitors. The weights of a pool with many visitors follow each reading of HAProxy.
  */
-public final class OutlierStage implements Stage, FaultCauseProvider {
+public final class OutlierStage implements Stage, DiagnosticsProvider {
     private static final Duration PACE = Duration.ofSeconds(1);
 
     private final Inputs inputs;
@@ -198,7 +198,7 @@ public final class OutlierStage implements Stage, FaultCauseProvider {
                 now,
                 (service, watch) -> judge(
                         watch,
-                        EligibleBackends.of(
+                        HealthyUndrainedBackends.of(
                                 Objects.requireNonNull(rotation.services().get(service)), inputs.health()::of),
                         now));
         watches.values().removeIf(watch -> watch.isIdle(now));
@@ -208,7 +208,7 @@ public final class OutlierStage implements Stage, FaultCauseProvider {
             return PACE.dividedBy(2);
         }
 
-        return AlignedTicks.pause(PACE);
+        return TimerCoalescer.pause(PACE);
     }
 
     private static boolean isSite(BackendsInRotation.@Nullable Members service) {
@@ -260,7 +260,7 @@ public final class OutlierStage implements Stage, FaultCauseProvider {
                 .count(now, backends, outcomes);
     }
 
-    private void judge(OutlierDetector watch, EligibleBackends twins, Instant now) {
+    private void judge(OutlierDetector watch, HealthyUndrainedBackends twins, Instant now) {
         ServiceName service = twins.service().name();
         CompletableFuture<FrontPageProbeResults> asked = asking.get(service);
         if (asked != null && asked.isDone()) {

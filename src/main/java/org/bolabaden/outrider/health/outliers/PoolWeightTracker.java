@@ -69,7 +69,7 @@ final class PoolWeightTracker {
      * @param twinsFillUp true if the nodes of all other copies report that theirs fills up
      */
     record Facts(
-            EligibleBackends twins,
+            HealthyUndrainedBackends twins,
             Map<BackendId, OutlierState> suspicions,
             Set<BackendId> busy,
             Map<BackendId, ResponseCounts> haproxy,

@@ -72,7 +72,7 @@ public final class PoolWeightTrackers {
                 settings.pool().latencyWeights().map(LoadBalancingSettings.LatencyWeights::floor), settings.passive());
         faults.forEach(pools, now, (service, pool) -> {
             if (all || pool.isLively(now)) {
-                EligibleBackends twins = EligibleBackends.of(
+                HealthyUndrainedBackends twins = HealthyUndrainedBackends.of(
                         Objects.requireNonNull(rotation.services().get(service)), inputs.health()::of);
                 endRace(service, pool, now);
                 PoolBalancingConfig balancing = inputs.balancing().apply(twins.service());
@@ -96,7 +96,7 @@ public final class PoolWeightTrackers {
         pools.values().removeIf(pool -> all && pool.isIdle(now));
     }
 
-    private boolean twinsFillUp(EligibleBackends twins) {
+    private boolean twinsFillUp(HealthyUndrainedBackends twins) {
         List<Backend> others =
                 twins.up().stream().filter(backend -> !backend.local()).toList();
         return !others.isEmpty()

@@ -21,13 +21,13 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.FaultCauseProvider;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 
 /**
  * Asks the backends of {@linkplain RedisPoolHeuristics Redis pools} for their roles, and reports a pool that has a primary and a
  * replica. It has no schedule: a question follows a check that has passed, so a backend that is down gets none.
  */
-public final class MixedRolePoolDetector implements Stage, FaultCauseProvider {
+public final class MixedRolePoolDetector implements Stage, DiagnosticsProvider {
 
     private static final ServiceName ASKING = new ServiceName("role.outrider.invalid");
 

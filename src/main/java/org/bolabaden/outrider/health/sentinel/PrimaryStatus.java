@@ -23,7 +23,7 @@ import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
-import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
+import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -87,8 +87,8 @@ public record PrimaryStatus(
 
     static PrimaryStatus of(
             PrimaryDetector detector,
-            List<ConnectionStatus> sentinels,
-            List<ConnectionStatus> servers,
+            List<RedisConnectionStatus> sentinels,
+            List<RedisConnectionStatus> servers,
             Map<Endpoint, Optional<MinReplicas>> minReplicas) {
         TrackedMaster followed = detector.followed();
         return new PrimaryStatus(
@@ -106,15 +106,15 @@ public record PrimaryStatus(
                 detector.timeline().all());
     }
 
-    private static List<OfSentinel> sentinels(SentinelPrimaryDetector tracker, List<ConnectionStatus> reached) {
+    private static List<OfSentinel> sentinels(SentinelPrimaryDetector tracker, List<RedisConnectionStatus> reached) {
         return reached.stream()
                 .filter(one -> one.services().contains(tracker.followed().service()))
-                .sorted(Comparator.comparing(ConnectionStatus::address))
+                .sorted(Comparator.comparing(RedisConnectionStatus::address))
                 .map(one -> sentinel(one, one.id().map(id -> tracker.heard().get(id))))
                 .toList();
     }
 
-    private static OfSentinel sentinel(ConnectionStatus reach, Optional<Sentinel> known) {
+    private static OfSentinel sentinel(RedisConnectionStatus reach, Optional<Sentinel> known) {
         // If one Sentinel is reached at two addresses, show its view only at the address that the tracker uses.
         Optional<Sentinel> heard = known.filter(one -> one.address().equals(reach.address()));
         return new OfSentinel(
@@ -128,7 +128,7 @@ public record PrimaryStatus(
                 reach.reason());
     }
 
-    private static List<OfServer> servers(PrimaryDetector detector, List<ConnectionStatus> reached) {
+    private static List<OfServer> servers(PrimaryDetector detector, List<RedisConnectionStatus> reached) {
         Set<Endpoint> asked = new HashSet<>();
         List<OfServer> all = new ArrayList<>();
         Optional<LastRoleReplies> roles =
@@ -141,14 +141,14 @@ public record PrimaryStatus(
         reached.stream()
                 .filter(one -> one.services().contains(detector.followed().service()))
                 .filter(one -> asked.add(one.address()))
-                .sorted(Comparator.comparing(ConnectionStatus::address))
+                .sorted(Comparator.comparing(RedisConnectionStatus::address))
                 .forEach(one -> Optional.ofNullable(detector.followed().listed().get(one.address()))
                         .ifPresent(backend ->
                                 all.add(server(backend, one, roles.flatMap(said -> said.last(one.address()))))));
         return all;
     }
 
-    private static OfServer server(BackendId backend, ConnectionStatus reach, Optional<RedisRole> said) {
+    private static OfServer server(BackendId backend, RedisConnectionStatus reach, Optional<RedisRole> said) {
         String role =
                 switch (said.orElse(null)) {
                     case null -> "unknown";

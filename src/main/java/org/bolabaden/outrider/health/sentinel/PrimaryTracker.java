@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.LastPrimaryDecision;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryDetector;
-import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdateMessage;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.health.sentinel.decision.RolePrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.SavedPrimary;
@@ -27,7 +27,7 @@ import org.bolabaden.outrider.health.sentinel.decision.StaticPrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.risks.FailoverReadiness;
-import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
+import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
@@ -99,7 +99,7 @@ public final class PrimaryTracker {
      *
      * @return the detector before and after the signal; empty if the service is not tracked
      */
-    public Optional<Step> accept(PrimarySignalMessage signal) {
+    public Optional<Step> accept(SentinelUpdateMessage signal) {
         return change(signal.service(), detector -> detector.next(signal.signal()));
     }
 
@@ -191,8 +191,8 @@ public final class PrimaryTracker {
          * @param connector tells which Sentinels and servers are connected
          */
         public Map<ServiceName, PrimaryStatus> statuses(SentinelConnector connector) {
-            List<ConnectionStatus> sentinels = connector.sentinels();
-            List<ConnectionStatus> servers = connector.servers();
+            List<RedisConnectionStatus> sentinels = connector.sentinels();
+            List<RedisConnectionStatus> servers = connector.servers();
             Map<Endpoint, Optional<MinReplicas>> minReplicas = connector.minReplicas();
             Map<ServiceName, PrimaryStatus> all = new HashMap<>();
             finders.forEach((service, detector) ->

@@ -25,20 +25,20 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.Failover;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
-import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdateMessage;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
-import org.bolabaden.outrider.health.sentinel.risks.FailoverRiskReporter;
-import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
+import org.bolabaden.outrider.health.sentinel.risks.FailoverRiskDiagnostics;
+import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.health.sentinel.sessions.PrimarySwitchover;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.FaultCauseProvider;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
 import org.bolabaden.outrider.support.files.MonitoredStateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.AlignedTicks;
+import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
@@ -49,7 +49,7 @@ import org.bolabaden.outrider.support.time.Deadline;
  * microseconds. The resulting decisions come into force on the stage's own thread, which never waits for the disk. That
  * thread always takes the latest state of everything, so no queue can fill.
  */
-public final class PrimaryTrackingStage implements Stage, FaultCauseProvider {
+public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     private static final Duration CALM = Duration.ofSeconds(1);
     // Longer than the second between two rounds of answers, so that no tick meets one of them.
     private static final Duration QUIET = Duration.ofMillis(1_300);
@@ -68,8 +68,8 @@ public final class PrimaryTrackingStage implements Stage, FaultCauseProvider {
     private final Object moving = new Object();
     // Only the stage's thread uses the warnings.
     private final PrimaryWarnings warnings = new PrimaryWarnings();
-    private final DataLossWatch dataLoss = new DataLossWatch();
-    private final FailoverRiskReporter failovers = new FailoverRiskReporter();
+    private final RedisDataLossDetector dataLoss = new RedisDataLossDetector();
+    private final FailoverRiskDiagnostics failovers = new FailoverRiskDiagnostics();
     private volatile List<SinglePrimaryService> watches = List.of();
     private volatile PrimaryTracker.Snapshot inForce = new PrimaryTracker.Snapshot(Map.of());
     private final AllowedAddressPolicy addresses;
@@ -182,7 +182,7 @@ public final class PrimaryTrackingStage implements Stage, FaultCauseProvider {
     }
 
     /** Processes one signal of a Sentinel or Redis server. Never blocks; any thread may call it. */
-    public void heard(PrimarySignalMessage signal) {
+    public void heard(SentinelUpdateMessage signal) {
         quietFrom.put(signal.service(), Deadline.after(QUIET));
         if (!(signal.signal() instanceof SentinelUpdate.Viewed || signal.signal() instanceof SentinelUpdate.Answered)) {
             worker.endRest();
@@ -190,7 +190,7 @@ public final class PrimaryTrackingStage implements Stage, FaultCauseProvider {
         accept(signal);
     }
 
-    private void accept(PrimarySignalMessage signal) {
+    private void accept(SentinelUpdateMessage signal) {
         tracker.accept(signal).ifPresent(step -> {
             PrimaryEvents.seen(step).forEach(events::emit);
             PrimaryEvents.abandoned(step).ifPresent(why -> metrics.count(signal.service(), SentinelMetrics.ABANDONED));
@@ -205,7 +205,7 @@ public final class PrimaryTrackingStage implements Stage, FaultCauseProvider {
      * Records a step that HAProxy took in a failover, such as cutting sessions. Never blocks; any thread may call it.
      */
     public void noted(ServiceName service, Failover.Kind kind, Instant at, String detail) {
-        heard(new PrimarySignalMessage(service, new SentinelUpdate.Noted(at, kind, detail)));
+        heard(new SentinelUpdateMessage(service, new SentinelUpdate.Noted(at, kind, detail)));
     }
 
     /** Returns the primary in force for each service that has one. */
@@ -335,7 +335,7 @@ public final class PrimaryTrackingStage implements Stage, FaultCauseProvider {
         services.stream()
                 .filter(this::isQuiet)
                 .forEach(service ->
-                        accept(new PrimarySignalMessage(service, new SentinelUpdate.Ticked(clock.instant()))));
+                        accept(new SentinelUpdateMessage(service, new SentinelUpdate.Ticked(clock.instant()))));
         publish();
         warnings.look(inForce, connector.minReplicas(), now).forEach(events::emit);
         dataLoss.look(inForce, connector.facts(), now).forEach(events::emit);
@@ -343,7 +343,7 @@ public final class PrimaryTrackingStage implements Stage, FaultCauseProvider {
         if (isAtRest()) {
             worker.mayRest();
         }
-        return inForce.urgent().isEmpty() ? AlignedTicks.pause(CALM) : URGENT;
+        return inForce.urgent().isEmpty() ? TimerCoalescer.pause(CALM) : URGENT;
     }
 
     /** Returns true if answers keep all timeouts running, and no warning waits for its time. */
@@ -353,7 +353,7 @@ public final class PrimaryTrackingStage implements Stage, FaultCauseProvider {
                 && failovers.isEmpty()
                 && primaries().values().stream().allMatch(Primary.Offered.class::isInstance)
                 && Stream.concat(connector.servers().stream(), connector.sentinels().stream())
-                        .allMatch(ConnectionStatus::up);
+                        .allMatch(RedisConnectionStatus::up);
     }
 
     /** Puts the latest decisions into force, and then has them saved in the background. */

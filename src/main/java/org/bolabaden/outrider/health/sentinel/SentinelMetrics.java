@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryDetector;
-import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
+import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 
 /**
@@ -22,12 +22,12 @@ public final class SentinelMetrics {
     static final String WITHHELD = "withheld";
     static final String ABANDONED = "abandoned";
 
-    private final Supplier<List<ConnectionStatus>> sentinels;
+    private final Supplier<List<RedisConnectionStatus>> sentinels;
     private final Supplier<PrimaryTracker.Snapshot> primaries;
     private final Map<List<String>, LongAdder> switches = new ConcurrentHashMap<>();
 
     /** Creates the meters, which read both suppliers at each scrape. */
-    SentinelMetrics(Supplier<List<ConnectionStatus>> sentinels, Supplier<PrimaryTracker.Snapshot> primaries) {
+    SentinelMetrics(Supplier<List<RedisConnectionStatus>> sentinels, Supplier<PrimaryTracker.Snapshot> primaries) {
         this.sentinels = sentinels;
         this.primaries = primaries;
     }

@@ -27,7 +27,7 @@ public record BackendHealth(
         BackendVerdict verdict,
         Optional<ProbeResult> last,
         Transitions transitions,
-        Latency latency,
+        HealthCheckLatency latency,
         FlapPenalty flap,
         Optional<TimeoutStreak> silence,
         boolean served) {
@@ -174,7 +174,7 @@ public record BackendHealth(
     /** A backend of which nothing is known: no traffic before its first passed check. */
     public static BackendHealth unverified(Instant now) {
         return begun(
-                new State.Unverified(), now, "no check has finished yet", Optional.empty(), DecidingRule.FIRST_CHECK);
+                new State.Unverified(), now, "no check has finished yet", Optional.empty(), HealthVerdictReason.FIRST_CHECK);
     }
 
     /**
@@ -188,17 +188,17 @@ public record BackendHealth(
                 now,
                 "it was serving when Outrider started",
                 Optional.of(address),
-                DecidingRule.ADOPTED);
+                HealthVerdictReason.ADOPTED);
     }
 
     private static BackendHealth begun(
-            State state, Instant now, String reason, Optional<InetAddress> address, DecidingRule rule) {
+            State state, Instant now, String reason, Optional<InetAddress> address, HealthVerdictReason rule) {
         return new BackendHealth(
                 state,
                 new BackendVerdict(state.status(), now, reason, address, rule, Evidence.NONE),
                 Optional.empty(),
                 Transitions.NONE,
-                Latency.UNKNOWN,
+                HealthCheckLatency.UNKNOWN,
                 FlapPenalty.NONE,
                 Optional.empty(),
                 state instanceof State.Up);
@@ -290,7 +290,7 @@ public record BackendHealth(
                 && state instanceof State.Up
                 && verdict.up()
                 && !verdict.adopted()
-                && verdict.rule() != DecidingRule.NEEDED
+                && verdict.rule() != HealthVerdictReason.NEEDED
                 && !flap.heldDown()
                 && verdict.address().isPresent()
                 && result.address().isPresent()
@@ -299,7 +299,7 @@ public record BackendHealth(
 
     private BackendHealth moved(
             State next, Optional<TimeoutStreak> streak, ProbeResult result, Instant now, Rules rules) {
-        Latency measured = next.status() == BackendVerdict.Status.DOWN ? Latency.UNKNOWN : latency.after(result);
+        HealthCheckLatency measured = next.status() == BackendVerdict.Status.DOWN ? HealthCheckLatency.UNKNOWN : latency.after(result);
         FlapPenalty flapped = flap.after(flapStep(next, result, now), now, rules.flap());
         BackendVerdict judged = new BackendVerdictRules(this, next, flapped, result, rules).at(now);
         judged = judged.at(address(result, judged));
@@ -334,7 +334,7 @@ public record BackendHealth(
     }
 
     /** Returns the health of a backend that serves because of its pool's load, whatever its checks in a row say. */
-    BackendHealth serving(State next, ProbeResult result, Instant now, DecidingRule rule, String reason) {
+    BackendHealth serving(State next, ProbeResult result, Instant now, HealthVerdictReason rule, String reason) {
         BackendVerdict judged = verdict.up() && verdict.reason().equals(reason)
                 ? verdict
                 : new BackendVerdict(

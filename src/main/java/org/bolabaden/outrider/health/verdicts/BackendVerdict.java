@@ -21,11 +21,11 @@ public record BackendVerdict(
         Instant since,
         String reason,
         Optional<InetAddress> address,
-        DecidingRule rule,
+        HealthVerdictReason rule,
         Evidence evidence) {
     /** Creates a verdict that was not made on this node: an assumption, or another node's report. */
     public BackendVerdict(Status status, Instant since, String reason, Optional<InetAddress> address) {
-        this(status, since, reason, address, DecidingRule.TOLD, Evidence.NONE);
+        this(status, since, reason, address, HealthVerdictReason.TOLD, Evidence.NONE);
     }
 
     /** The possible judgements of a backend. */
@@ -48,12 +48,12 @@ public record BackendVerdict(
 
     /** Returns true if the backend is up only because it served before, and none of our checks has passed yet. */
     public boolean adopted() {
-        return rule == DecidingRule.ADOPTED || (rule == DecidingRule.NEVER_PASSED && up());
+        return rule == HealthVerdictReason.ADOPTED || (rule == HealthVerdictReason.NEVER_PASSED && up());
     }
 
     /** Returns true if the backend is down by a check that has never passed, and so may be configured wrongly. */
     public boolean doubtful() {
-        return rule == DecidingRule.NEVER_PASSED && status == Status.DOWN;
+        return rule == HealthVerdictReason.NEVER_PASSED && status == Status.DOWN;
     }
 
     /**

@@ -47,16 +47,16 @@ record BackendVerdictRules(
         BackendVerdict was = before.verdict();
         boolean suspected = next instanceof State.Suspected;
         if (next instanceof State.Unpassed) {
-            return was.rule() == DecidingRule.NEVER_PASSED && was.up() ? was : unpassed(now);
+            return was.rule() == HealthVerdictReason.NEVER_PASSED && was.up() ? was : unpassed(now);
         }
         if (suspected) {
-            return was.rule() == DecidingRule.ISOLATION ? was : suspicion(now);
+            return was.rule() == HealthVerdictReason.ISOLATION ? was : suspicion(now);
         }
         if (before.state() instanceof State.Suspected && next.status() == Status.UP) {
             was = before.silence().map(TimeoutStreak::before).orElse(was);
         }
         if (result.failure().filter(FailureReason::isForbidden).isPresent()) {
-            return was.isForbidden() ? was : verdict(Status.DOWN, now, FORBIDDEN, DecidingRule.FALL, 1);
+            return was.isForbidden() ? was : verdict(Status.DOWN, now, FORBIDDEN, HealthVerdictReason.FALL, 1);
         }
         Status status = next.status() == Status.UP && flap.heldDown() ? Status.HELD : next.status();
         boolean sameHold = flap.heldDownSince().equals(was.evidence().heldDownSince());
@@ -70,10 +70,10 @@ record BackendVerdictRules(
                         was.evidence().checks());
             }
             if (status == Status.ABSENT && !absence().equals(was.reason())) {
-                return verdict(status, now, absence(), DecidingRule.ABSENT, 1);
+                return verdict(status, now, absence(), HealthVerdictReason.ABSENT, 1);
             }
-            if (result.passed() && (was.rule() == DecidingRule.BUSY || was.rule() == DecidingRule.NEEDED)) {
-                return verdict(status, now, "its checks pass in time again", DecidingRule.RISE, 1);
+            if (result.passed() && (was.rule() == HealthVerdictReason.BUSY || was.rule() == HealthVerdictReason.NEEDED)) {
+                return verdict(status, now, "its checks pass in time again", HealthVerdictReason.RISE, 1);
             }
             return was.adopted() && result.passed() ? confirmed(was, now) : was;
         }
@@ -85,9 +85,9 @@ record BackendVerdictRules(
                         status,
                         now,
                         held(now),
-                        DecidingRule.FLAP,
+                        HealthVerdictReason.FLAP,
                         rules.thresholds().rise());
-            case ABSENT -> verdict(status, now, absence(), DecidingRule.ABSENT, 1);
+            case ABSENT -> verdict(status, now, absence(), HealthVerdictReason.ABSENT, 1);
             case DOWN -> down(now);
         };
     }
@@ -97,10 +97,10 @@ record BackendVerdictRules(
     }
 
     private BackendVerdict confirmed(BackendVerdict was, Instant now) {
-        String served = was.rule() == DecidingRule.NEVER_PASSED
+        String served = was.rule() == HealthVerdictReason.NEVER_PASSED
                 ? "it was kept in service despite failing" + " checks"
                 : was.reason();
-        return verdict(was.status(), now, served + ", and a check has passed since", DecidingRule.FIRST_CHECK, 1);
+        return verdict(was.status(), now, served + ", and a check has passed since", HealthVerdictReason.FIRST_CHECK, 1);
     }
 
     private BackendVerdict unpassed(Instant now) {
@@ -109,13 +109,13 @@ record BackendVerdictRules(
                 Status.UP,
                 now,
                 "it was serving and stays in service, though Outrider's health check has never passed: " + why,
-                DecidingRule.NEVER_PASSED,
+                HealthVerdictReason.NEVER_PASSED,
                 rules.thresholds().fall());
     }
 
     private BackendVerdict up(BackendVerdict was, Instant now) {
         if (before.state() instanceof State.Unverified || was.status() == Status.ABSENT) {
-            return verdict(Status.UP, now, "its first check passed", DecidingRule.FIRST_CHECK, 1);
+            return verdict(Status.UP, now, "its first check passed", HealthVerdictReason.FIRST_CHECK, 1);
         }
         if (was.status() == Status.HELD) {
             String after = was.evidence()
@@ -123,10 +123,10 @@ record BackendVerdictRules(
                     .map(since -> ", after " + seconds(Duration.between(since, now)))
                     .orElse("");
             return verdict(
-                    Status.UP, now, "it has stopped flapping and returns to service" + after, DecidingRule.FLAP, 0);
+                    Status.UP, now, "it has stopped flapping and returns to service" + after, HealthVerdictReason.FLAP, 0);
         }
         int rise = rules.thresholds().rise();
-        return verdict(Status.UP, now, rise + " checks in a row passed", DecidingRule.RISE, rise);
+        return verdict(Status.UP, now, rise + " checks in a row passed", HealthVerdictReason.RISE, rise);
     }
 
     private String failure() {
@@ -141,7 +141,7 @@ record BackendVerdictRules(
     private BackendVerdict down(Instant now) {
         String why = failure();
         if (before.state() instanceof State.Unverified || before.state() instanceof State.Absent) {
-            return verdict(Status.DOWN, now, "its first check failed: " + why, DecidingRule.FIRST_CHECK, 1);
+            return verdict(Status.DOWN, now, "its first check failed: " + why, HealthVerdictReason.FIRST_CHECK, 1);
         }
         int fall = rules.thresholds().fall();
         String reason = fall + " checks in a row failed, the last: " + why;
@@ -149,7 +149,7 @@ record BackendVerdictRules(
             reason += "; it is flapping (" + penalty(now) + "), so that it stays out even when its checks pass";
         }
         boolean doubtful = before.served() && !rules.credit().proven();
-        return verdict(Status.DOWN, now, reason, doubtful ? DecidingRule.NEVER_PASSED : DecidingRule.FALL, fall);
+        return verdict(Status.DOWN, now, reason, doubtful ? HealthVerdictReason.NEVER_PASSED : HealthVerdictReason.FALL, fall);
     }
 
     private BackendVerdict suspicion(Instant now) {
@@ -160,7 +160,7 @@ record BackendVerdictRules(
                 now,
                 fall + " checks in a row failed, the last: " + why
                         + "; but no other host has responded since, so this node may be isolated: the backend keeps its state",
-                DecidingRule.ISOLATION,
+                HealthVerdictReason.ISOLATION,
                 fall);
     }
 
@@ -172,7 +172,7 @@ record BackendVerdictRules(
                         .orElse("");
     }
 
-    private BackendVerdict verdict(Status status, Instant now, String reason, DecidingRule rule, int checks) {
+    private BackendVerdict verdict(Status status, Instant now, String reason, HealthVerdictReason rule, int checks) {
         BackendVerdict was = before.verdict();
         Instant since = status == was.status() ? was.since() : now;
         int penalty = (int) Math.round(flap.penalty(now));

@@ -35,7 +35,7 @@ final class BusyBackendDetector {
     private static final Duration SILENCE = Duration.ofSeconds(3);
     private static final int PEERS_ASKED = 4;
 
-    private final OnDemandChecks checks;
+    private final BusyBackendChecks checks;
     private final InstantSource clock;
     private final Map<BackendId, BackendHealth> health;
     private final Map<BackendId, Answer> answers = new ConcurrentHashMap<>();
@@ -59,7 +59,7 @@ final class BusyBackendDetector {
         UNKNOWN
     }
 
-    BusyBackendDetector(OnDemandChecks checks, InstantSource clock, Map<BackendId, BackendHealth> health) {
+    BusyBackendDetector(BusyBackendChecks checks, InstantSource clock, Map<BackendId, BackendHealth> health) {
         this.checks = checks;
         this.clock = clock;
         this.health = health;
@@ -121,7 +121,7 @@ final class BusyBackendDetector {
                         new State.Up(),
                         result,
                         now,
-                        DecidingRule.NEEDED,
+                        HealthVerdictReason.NEEDED,
                         "back in service after one passed check, because the other backends are busy");
             }
         }
@@ -157,13 +157,13 @@ final class BusyBackendDetector {
                     new State.Busy(true),
                     result,
                     now,
-                    DecidingRule.BUSY,
+                    HealthVerdictReason.BUSY,
                     "busy: its checks time out, but it still answers clients or a check with a longer timeout");
         }
         return excuse(backend, !spared && peers.contains(Pace.SLOW), earlier.first(), now)
                 .filter(_ -> serves && isLate(result))
                 .map(why -> before.serving(
-                        new State.Busy(false), result, now, DecidingRule.BUSY, "busy: its checks time out, " + why))
+                        new State.Busy(false), result, now, HealthVerdictReason.BUSY, "busy: its checks time out, " + why))
                 .orElse(judged);
     }
 

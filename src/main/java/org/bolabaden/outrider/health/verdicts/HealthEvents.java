@@ -29,8 +29,8 @@ public final class HealthEvents {
         Status from = change.before().status();
         Status to = change.after().status();
         if (from == to) {
-            boolean news = change.after().rule() == DecidingRule.NEVER_PASSED
-                    && change.before().rule() != DecidingRule.NEVER_PASSED;
+            boolean news = change.after().rule() == HealthVerdictReason.NEVER_PASSED
+                    && change.before().rule() != HealthVerdictReason.NEVER_PASSED;
             return news ? Optional.of(event(Event.warn("check_never_passed"), change, from)) : Optional.empty();
         }
         return switch (to) {

@@ -50,13 +50,13 @@ public final class HealthTracker implements ProbeListener, Stage {
     private final DoubleSupplier random;
     private final Consumer<BackendVerdictChange> listener;
     private final ReachabilityCheck reachability;
-    private final RelaxedIntervalPolicy pacing;
+    private final ReducedCheckFrequencyPolicy pacing;
     private final NodeIsolationDetector watch;
     private final BusyBackendDetector busyWatch;
     private final Map<BackendId, BackendHealth> health = new ConcurrentHashMap<>();
     // The count rises after each write that may have changed a status.
     private final AtomicLong statusChanges = new AtomicLong();
-    private final MemoizedResult<BackendStatusSummary> summary = new MemoizedResult<>();
+    private final MemoizedResult<AllBackendsHealthSummary> summary = new MemoizedResult<>();
     private Map<BackendId, Backend> listed = Map.of();
     // The checks that have passed for at least one backend of their service, and the backends for which they passed.
     private final Set<Asked> passed = new HashSet<>();
@@ -109,8 +109,8 @@ public final class HealthTracker implements ProbeListener, Stage {
             DoubleSupplier random,
             Consumer<BackendVerdictChange> listener,
             ReachabilityCheck reachability,
-            RelaxedIntervalPolicy pacing,
-            OnDemandChecks extra) {
+            ReducedCheckFrequencyPolicy pacing,
+            BusyBackendChecks extra) {
         this.judgement = judgement;
         this.clock = clock;
         this.random = random;
@@ -389,8 +389,8 @@ public final class HealthTracker implements ProbeListener, Stage {
     }
 
     /** Returns which of the registry's backends are not up. It walks through them only after a change. */
-    public BackendStatusSummary summary(Registry registry) {
-        return summary.of(List.of(registry, statusChanges.get()), () -> BackendStatusSummary.of(registry, health));
+    public AllBackendsHealthSummary summary(Registry registry) {
+        return summary.of(List.of(registry, statusChanges.get()), () -> AllBackendsHealthSummary.of(registry, health));
     }
 
     /** Returns a copy of every backend's verdict. */

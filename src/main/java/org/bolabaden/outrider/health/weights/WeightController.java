@@ -37,7 +37,7 @@ import org.bolabaden.outrider.config.registry.values.Percent;
  * server is relieved of a backlog too.
  *
  * <p>The fastest server is not trusted to be the best. No peer counts as faster than the pool's {@link BaselineLatency}. The baseline leaves
- * out a peer that is far faster than that, one with many more errors, and {@link CanaryWeightGuard}.
+ * out a peer that is far faster than that, one with many more errors, and {@link CanaryOverloadGuard}.
  *
  * <p>{@link LocalPreference} starts and ends the spillover from local servers. Behind Traefik, whose figures come too late to follow a
  * queue, the proxy then goes by the open requests, and {@link SpilloverLimit} protects the other servers.
@@ -102,7 +102,7 @@ public final class WeightController {
             lenders.clear();
             List<PoolMember> serving = prefers && localShares.isEmpty() && standBy(members) ? locals : members;
             steer(serving, rules, elapsed, Math.max(elapsed, delay.toNanos() / 1e9));
-            lowered = CanaryWeightGuard.protect(serving, lowered());
+            lowered = CanaryOverloadGuard.protect(serving, lowered());
         }
         shares = new PoolWeightAdjustments(lowered, localShares, overload(members, elapsed));
         return shares;
@@ -198,7 +198,7 @@ public final class WeightController {
     private List<PoolRequestTotals> asPeers(List<PoolMember> serving, double elapsed) {
         double fewest = serving.stream().mapToDouble(this::errorShare).min().orElseThrow();
         Predicate<PoolMember> comparable =
-                CanaryWeightGuard.among(serving).negate().and(member -> errorShare(member) <= fewest + MORE_ERRORS);
+                CanaryOverloadGuard.among(serving).negate().and(member -> errorShare(member) <= fewest + MORE_ERRORS);
         List<ServerLatency> whole = serving.stream()
                 .filter(comparable)
                 .map(this::server)

@@ -13,7 +13,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.report.api.access.CallerResolver;
-import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
@@ -28,10 +28,10 @@ import org.jboss.resteasy.reactive.RestStreamElementType;
 @Path("/api/v1/events")
 @Tag(name = "Events Resource")
 public class EventsResource {
-    private final QueryableStages stages;
+    private final StageQueryFacade stages;
     private final EventStreamLimit readers;
 
-    EventsResource(QueryableStages stages, EventStreamLimit readers) {
+    EventsResource(StageQueryFacade stages, EventStreamLimit readers) {
         this.stages = stages;
         this.readers = readers;
     }
@@ -42,7 +42,7 @@ public class EventsResource {
     @APIResponse(
             responseCode = "200",
             description = "The events",
-            content = @Content(mediaType = MediaType.APPLICATION_JSON, schema = @Schema(ref = OpenApiRules.EVENTS)))
+            content = @Content(mediaType = MediaType.APPLICATION_JSON, schema = @Schema(ref = OpenApiDefaultsFilter.EVENTS)))
     @APIResponse(responseCode = "400", description = "The limit is out of range")
     public String recent(@QueryParam("limit") @DefaultValue("200") int limit) {
         if (limit < 1 || limit > EventLog.REMEMBERED) {

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.report.api.json.StatusJson;
-import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
@@ -20,9 +20,9 @@ import org.eclipse.microprofile.health.Startup;
  */
 @ApplicationScoped
 class LivenessAndReadinessChecks {
-    private final QueryableStages stages;
+    private final StageQueryFacade stages;
 
-    LivenessAndReadinessChecks(QueryableStages stages) {
+    LivenessAndReadinessChecks(StageQueryFacade stages) {
         this.stages = stages;
     }
 

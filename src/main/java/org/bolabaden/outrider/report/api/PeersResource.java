@@ -24,11 +24,11 @@ import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.PeerAdmission;
 import org.bolabaden.outrider.fleet.peers.PeerReportCollector;
-import org.bolabaden.outrider.fleet.peers.SentProbeCountReports;
+import org.bolabaden.outrider.fleet.peers.PeerProbeCountExchange;
 import org.bolabaden.outrider.fleet.peers.auth.AuthenticationInfoHeader;
 import org.bolabaden.outrider.report.api.access.PeerAuthentication;
 import org.bolabaden.outrider.report.api.json.PeerJson;
-import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -45,14 +45,14 @@ public class PeersResource {
     private static final int NOT_MODIFIED = 304;
     private static final int FORBIDDEN = 403;
 
-    private final QueryableStages stages;
+    private final StageQueryFacade stages;
     private final PeerAuthentication authentication;
     // The serialised reports are cached for all peers, which poll every two seconds while a report rarely changes.
     private final Map<NodeName, Written> written = new ConcurrentHashMap<>();
 
     private record Written(NodeReport view, String body, String tag) {}
 
-    PeersResource(QueryableStages stages, PeerAuthentication authentication) {
+    PeersResource(StageQueryFacade stages, PeerAuthentication authentication) {
         this.stages = stages;
         this.authentication = authentication;
     }
@@ -94,7 +94,7 @@ public class PeersResource {
         }
         NodeReport own = stages.report();
         visitor.requireMeans(own.node());
-        Optional.ofNullable(request.getHeader(SentProbeCountReports.HEADER))
+        Optional.ofNullable(request.getHeader(PeerProbeCountExchange.HEADER))
                 .ifPresent(stages.peers().checkNotices()::heard);
         Written now = written(Optional.ofNullable(request.getHeader(PeerReportCollector.ABOUT))
                 .map(this::heardOf)

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.DrainTargetParser;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.stages.OperatorActions;
-import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -20,11 +20,11 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Path("/api/v1/primaries")
 @Tag(name = "Primaries Resource")
 public class PrimariesResource {
-    private final QueryableStages stages;
+    private final StageQueryFacade stages;
     private final OperatorActions operator;
     private final WriteAccess guard;
 
-    PrimariesResource(QueryableStages stages, OperatorActions operator, WriteAccess guard) {
+    PrimariesResource(StageQueryFacade stages, OperatorActions operator, WriteAccess guard) {
         this.stages = stages;
         this.operator = operator;
         this.guard = guard;

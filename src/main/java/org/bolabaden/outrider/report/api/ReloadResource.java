@@ -13,7 +13,7 @@ import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.api.json.StatusJson;
 import org.bolabaden.outrider.report.stages.ForceReloadOptions;
 import org.bolabaden.outrider.report.stages.OperatorActions;
-import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.ResponseStatus;
 
@@ -22,11 +22,11 @@ import org.jboss.resteasy.reactive.ResponseStatus;
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Reload Resource")
 public class ReloadResource {
-    private final QueryableStages stages;
+    private final StageQueryFacade stages;
     private final OperatorActions operator;
     private final WriteAccess guard;
 
-    ReloadResource(QueryableStages stages, OperatorActions operator, WriteAccess guard) {
+    ReloadResource(StageQueryFacade stages, OperatorActions operator, WriteAccess guard) {
         this.stages = stages;
         this.operator = operator;
         this.guard = guard;

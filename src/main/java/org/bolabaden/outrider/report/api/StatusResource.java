@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Set;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
-import org.bolabaden.outrider.plan.EffectiveBackends;
-import org.bolabaden.outrider.report.api.json.DiscoveredJson;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
+import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson;
 import org.bolabaden.outrider.report.api.json.DnsJson;
 import org.bolabaden.outrider.report.api.json.NameJson;
-import org.bolabaden.outrider.report.api.json.PageJson;
+import org.bolabaden.outrider.report.api.json.StatusPageJson;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
 import org.bolabaden.outrider.report.api.json.StatusJson;
-import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
@@ -31,15 +31,15 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
             PropertyNamingStrategies.SnakeCaseStrategy.class,
             SuspectedPartition.class,
             MinReplicas.class,
-            EffectiveBackends.Out.class
+            BackendsReceivingTraffic.Out.class
         })
 @Path("/api/v1")
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Status Resource")
 public class StatusResource {
-    private final QueryableStages stages;
+    private final StageQueryFacade stages;
 
-    StatusResource(QueryableStages stages) {
+    StatusResource(StageQueryFacade stages) {
         this.stages = stages;
     }
 
@@ -92,8 +92,8 @@ public class StatusResource {
     /** Returns the routes found in container labels, their nodes, and this node's routers that are not shared. */
     @GET
     @Path("/discovered")
-    public DiscoveredJson.Discovered discovered() {
-        return DiscoveredJson.discovered(stages);
+    public DiscoveredRoutesJson.Discovered discovered() {
+        return DiscoveredRoutesJson.discovered(stages);
     }
 
     /** Returns the registry in force, and how it got to this node. */
@@ -125,7 +125,7 @@ public class StatusResource {
     @GET
     @Path("/page")
     @Gzipped
-    public PageJson.Page page(@QueryParam("service") Set<String> services, @QueryParam("latency") boolean latency) {
-        return PageJson.page(stages, services, latency);
+    public StatusPageJson.Page page(@QueryParam("service") Set<String> services, @QueryParam("latency") boolean latency) {
+        return StatusPageJson.page(stages, services, latency);
     }
 }

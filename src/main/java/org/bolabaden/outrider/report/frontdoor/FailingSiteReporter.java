@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.verdict.RouteEvidence;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 import org.bolabaden.outrider.support.observe.Event;
@@ -25,11 +25,11 @@ final class FailingSiteReporter {
         this.events = events;
     }
 
-    void follow(List<RouteEvidence> evidence, Plan plan) {
+    void follow(List<RouteHealthObservation> evidence, Plan plan) {
         Map<String, String> reasons = new TreeMap<>();
         evidence.stream()
                 .filter(way -> way.metByVisitors()
-                        || (way.result() == RouteEvidence.Result.PENDING
+                        || (way.result() == RouteHealthObservation.Result.PENDING
                                 && way.step() == RequestPathStep.CONTAINER
                                 && failing.contains(way.name())))
                 .forEach(way -> reasons.putIfAbsent(way.name(), way.seen()));

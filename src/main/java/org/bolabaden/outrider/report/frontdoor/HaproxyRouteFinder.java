@@ -4,21 +4,21 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
+import org.bolabaden.outrider.apply.haproxy.BackendEntryPointReporter;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.FollowedHaproxyServer;
+import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation.Result;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Finds the routes of services through HAProxy: by the settings where a built-in template makes them, and else by its files. Pure. */
-record HaproxyRouteFinder(NodeSettings settings, HaproxyFrontends.Reading haproxy) {
+record HaproxyRouteFinder(NodeSettings settings, BackendEntryPointReporter.Reading haproxy) {
 
     /** Returns no route if HAProxy has no backend for the service. */
     Stream<ProxyRoute> of(ProbedService visited) {
@@ -56,7 +56,7 @@ record HaproxyRouteFinder(NodeSettings settings, HaproxyFrontends.Reading haprox
     private static boolean bearsVisits(Service service) {
         Backend first = service.backends().getFirst();
         boolean told = first.followed()
-                .filter(server -> server.checking() == FollowedHaproxyServer.Checking.AS_WRITTEN)
+                .filter(server -> server.checking() == ExistingHaproxyServerRef.Checking.AS_WRITTEN)
                 .isPresent();
         return told
                 && (service.section() == ServicesYamlSection.HTTP
@@ -118,7 +118,7 @@ record HaproxyRouteFinder(NodeSettings settings, HaproxyFrontends.Reading haprox
         int port = visited.service().port().orElse(0);
         return haproxy.leadingTo(backend).stream()
                 .max(Comparator.comparing(
-                                (HaproxyFrontends.Bind bind) -> bind.address().port() == port)
+                                (BackendEntryPointReporter.Bind bind) -> bind.address().port() == port)
                         .thenComparing(bind -> bind.tls() != host.isEmpty()))
                 .map(bind -> asking(
                         visited,

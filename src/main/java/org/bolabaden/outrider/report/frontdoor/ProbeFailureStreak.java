@@ -2,7 +2,7 @@ package org.bolabaden.outrider.report.frontdoor;
 
 import java.time.Duration;
 import java.time.Instant;
-import org.bolabaden.outrider.report.verdict.RouteEvidence;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.time.Backoff;
 
@@ -52,7 +52,7 @@ record ProbeFailureStreak(
     }
 
     /** Returns the way's evidence with this failure in it. */
-    RouteEvidence evidence(ProxyRoute way, RouteEvidence.Result result) {
+    RouteHealthObservation evidence(ProxyRoute way, RouteHealthObservation.Result result) {
         RequestPathStep step = answer.hadNoConnection() && !way.is(ProxyRoute.Trait.DIRECT)
                 ? RequestPathStep.ROUTER
                 : RequestPathStep.CONTAINER;

@@ -10,10 +10,10 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.verdict.ServiceHostNameIndex;
@@ -80,8 +80,8 @@ record ProbedService(Service service, List<Backend> serving, String path, Option
     }
 
     /** Returns the application of a service in services.yaml. Its own check says what it is asked at rest. */
-    ProbedApplication written() {
-        return new ProbedApplication(
+    ApplicationProbeTargets written() {
+        return new ApplicationProbeTargets(
                 "",
                 service.backends().stream()
                         .filter(own -> own.local()
@@ -154,11 +154,11 @@ record ProbedService(Service service, List<Backend> serving, String path, Option
                 || service.route().filter(DiscoveredRoute::http2).isPresent();
         SiteProbe request = visit.following(hasWrittenPage() ? Optional.empty() : scope);
         Optional<SiteProbe> frontPage = service.route()
-                .filter(route -> !route.path().equals(path) && route.guard() == GuardMiddlewareKind.NONE)
+                .filter(route -> !route.path().equals(path) && route.guard() == InterceptingMiddlewareKind.NONE)
                 .filter(route -> !Rule.readOrGuess(route.rule()).isExactPath(route.askedName(), route.path()))
                 .map(route -> visit.following(scope).at(route.path()));
         return way.asking(request)
-                .endingAt(new ProbedApplication("", List.of(), List.of(), frontPage))
+                .endingAt(new ApplicationProbeTargets("", List.of(), List.of(), frontPage))
                 .servedBy(first)
                 .with(
                         ProxyRoute.Trait.UNSURE,

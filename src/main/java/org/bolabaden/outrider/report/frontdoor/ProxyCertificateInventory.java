@@ -22,7 +22,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
-import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificateStatus;
 import org.bolabaden.outrider.report.frontdoor.TlsHandshakeProber.Target;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
@@ -107,7 +107,7 @@ public final class ProxyCertificateInventory {
             // The configuration has changed during the handshakes, and the next round follows it.
             return;
         }
-        List<PeerCertificates> peers = now.sharing() ? fleet.peers() : List.of();
+        List<PeerCertificateStatus> peers = now.sharing() ? fleet.peers() : List.of();
         List<CertificateMetadata> held =
                 fleet.held().stream().map(CertificateWithKey::facts).toList();
         if (!held.equals(found.view().held())) {
@@ -122,16 +122,16 @@ public final class ProxyCertificateInventory {
         faults.set(ProxyCertificateFaults.of(view, found.missing()));
         doubtful = targets.stream().filter(target -> view.doubts(target.host())).toList();
         boolean heard =
-                !held.isEmpty() || peers.stream().noneMatch(peer -> peer.contact() == PeerCertificates.Contact.UNKNOWN);
+                !held.isEmpty() || peers.stream().noneMatch(peer -> peer.contact() == PeerCertificateStatus.Contact.UNKNOWN);
         boolean asked = answers.size() == targets.size() || view.isProxyDown();
         if (heard && asked && found.missing().size() == graceEnds.size()) {
             decided = true;
         }
     }
 
-    private static List<CertificateMetadata> offered(List<PeerCertificates> peers) {
+    private static List<CertificateMetadata> offered(List<PeerCertificateStatus> peers) {
         return peers.stream()
-                .filter(peer -> peer.contact() == PeerCertificates.Contact.UP)
+                .filter(peer -> peer.contact() == PeerCertificateStatus.Contact.UP)
                 .flatMap(peer -> peer.report().stream().flatMap(report -> report.held().stream()))
                 .toList();
     }

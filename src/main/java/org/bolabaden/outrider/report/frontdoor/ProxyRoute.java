@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.report.verdict.RouteEvidence;
-import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation.Result;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 
 /**
@@ -22,13 +22,13 @@ import org.bolabaden.outrider.support.cause.RequestPathStep;
  */
 record ProxyRoute(
         String proxy,
-        RouteEvidence known,
+        RouteHealthObservation known,
         Optional<SiteProbe> visit,
         Set<Trait> traits,
         List<?> version,
         List<String> counters,
         Optional<Backend> serving,
-        ProbedApplication application,
+        ApplicationProbeTargets application,
         String router) {
 
     enum Trait {
@@ -54,13 +54,13 @@ record ProxyRoute(
     static ProxyRoute of(String proxy, String name, String host, Result result, String seen, String next) {
         return new ProxyRoute(
                 proxy,
-                new RouteEvidence(name, host, result, RequestPathStep.ROUTER, seen, next, ""),
+                new RouteHealthObservation(name, host, result, RequestPathStep.ROUTER, seen, next, ""),
                 Optional.empty(),
                 Set.of(),
                 List.of(),
                 List.of(),
                 Optional.empty(),
-                ProbedApplication.UNKNOWN,
+                ApplicationProbeTargets.UNKNOWN,
                 "");
     }
 
@@ -110,7 +110,7 @@ record ProxyRoute(
     ProxyRoute passing(String words) {
         return new ProxyRoute(
                 proxy,
-                new RouteEvidence(
+                new RouteHealthObservation(
                         known.name(), known.host(), known.result(), known.step(), known.seen(), known.next(), words),
                 visit,
                 traits,
@@ -121,7 +121,7 @@ record ProxyRoute(
                 router);
     }
 
-    ProxyRoute endingAt(ProbedApplication end) {
+    ProxyRoute endingAt(ApplicationProbeTargets end) {
         return new ProxyRoute(proxy, known, visit, traits, version, counters, serving, end, router);
     }
 

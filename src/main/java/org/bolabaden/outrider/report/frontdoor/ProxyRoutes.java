@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
+import org.bolabaden.outrider.apply.haproxy.BackendEntryPointReporter;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -12,9 +12,9 @@ import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.fleet.routing.DesiredServicesView;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.PlanUpdate;
+import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation.Result;
 import org.bolabaden.outrider.report.verdict.ServiceHostNameIndex;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 
@@ -30,7 +30,7 @@ final class ProxyRoutes {
      * @param haproxy empty if HAProxy's socket does not answer, or takes no commands
      */
     static List<ProxyRoute> of(
-            PlanUpdate update, Optional<TraefikRouteFinder> traefik, Optional<HaproxyFrontends.Reading> haproxy) {
+            PlanToApply update, Optional<TraefikRouteFinder> traefik, Optional<BackendEntryPointReporter.Reading> haproxy) {
         NodeSettings settings = update.running().settings();
         Plan plan = update.plan();
         Map<String, List<Service>> byHost = ServiceHostNameIndex.of(DesiredServicesView.of(plan));
@@ -54,7 +54,7 @@ final class ProxyRoutes {
                 ways.add(unseen(visited.name(), byTraefik, settings, haproxy.isPresent()));
             }
             if (service.route().isEmpty()) {
-                ProbedApplication application = visited.written();
+                ApplicationProbeTargets application = visited.written();
                 ways.replaceAll(way -> way.endingAt(application));
             }
             all.addAll(ways);

@@ -26,12 +26,12 @@ import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.plan.PlanUpdate;
+import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.report.frontdoor.ProxyCertificateMonitor.HttpsName;
-import org.bolabaden.outrider.report.verdict.RouteEvidence;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.FaultCauseProvider;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * Checks on its own thread that this node's proxies have a router and a valid certificate for each host
  * name that it should serve. The same thread runs the {@link ProxyCertificateMonitor} for its other readers. Most rounds use cached results and ask the proxies nothing.
  */
-public final class ProxyVerificationStage implements Stage, FaultCauseProvider {
+public final class ProxyVerificationStage implements Stage, DiagnosticsProvider {
     private static final Duration PACE = Duration.ofSeconds(1);
 
     private final Inputs inputs;
@@ -73,7 +73,7 @@ public final class ProxyVerificationStage implements Stage, FaultCauseProvider {
      * @param labels supplies the faults of this node's labels, which get the same events
      */
     public record Inputs(
-            Supplier<Optional<PlanUpdate>> plan,
+            Supplier<Optional<PlanToApply>> plan,
             Supplier<List<OutputStatus>> outputs,
             TraefikPoller traefik,
             BooleanSupplier haproxyAnswers,
@@ -129,7 +129,7 @@ public final class ProxyVerificationStage implements Stage, FaultCauseProvider {
 
     private Duration turn() throws InterruptedException {
         ownAddresses.refresh();
-        Optional<PlanUpdate> update = inputs.plan().get();
+        Optional<PlanToApply> update = inputs.plan().get();
         Optional<SiteProbeSettings> rules =
                 update.flatMap(one -> one.running().settings().healthChecks().frontDoor());
         publish(rules.isPresent() ? look(update.orElseThrow(), rules.get()) : lookWithoutNames());
@@ -156,7 +156,7 @@ public final class ProxyVerificationStage implements Stage, FaultCauseProvider {
         return certificates.look(List.of(), List.of());
     }
 
-    private Map<ServedHostName, RequestPathStepFault> look(PlanUpdate update, SiteProbeSettings rules)
+    private Map<ServedHostName, RequestPathStepFault> look(PlanToApply update, SiteProbeSettings rules)
             throws InterruptedException {
         Named now = named(update);
         inputs.lookups().follow(now.lookedUp());
@@ -180,7 +180,7 @@ public final class ProxyVerificationStage implements Stage, FaultCauseProvider {
         return found;
     }
 
-    private Named named(PlanUpdate update) {
+    private Named named(PlanToApply update) {
         if (named == null || named.plan() != update.plan().sequence()) {
             named = new Named(
                     update.plan().sequence(),
@@ -282,7 +282,7 @@ public final class ProxyVerificationStage implements Stage, FaultCauseProvider {
     }
 
     /** Returns what was seen of each way through this node's proxies. */
-    public List<RouteEvidence> ways() {
+    public List<RouteHealthObservation> ways() {
         return ways.evidence(inputs.traefik().answersNow());
     }
 

@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.bolabaden.outrider.health.outliers.SiteWideErrorRate;
 import org.bolabaden.outrider.report.frontdoor.ProxyRoute.Trait;
 import org.bolabaden.outrider.report.frontdoor.SiteProbeResult.Kind;
-import org.bolabaden.outrider.report.verdict.RouteEvidence;
-import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation.Result;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +40,7 @@ final class RouteHealth {
     private Optional<SiteWideErrorRate> errors = Optional.empty();
     private RouteHealthEvaluator.@Nullable Exchange good;
     private @Nullable ProbeFailureStreak failure;
-    private RouteEvidence shown;
+    private RouteHealthObservation shown;
 
     RouteHealth(ProxyRoute way, Instant now) {
         this.way = way;
@@ -298,13 +298,13 @@ final class RouteHealth {
                 && (shown.result() != Result.PENDING || way.isIdle());
     }
 
-    RouteEvidence evidence(Instant now) {
+    RouteHealthObservation evidence(Instant now) {
         RouteHealthEvaluator judge = new RouteHealthEvaluator(way, visitors, worked, requests, shown, changed, now);
-        RouteEvidence asked = ofRequests(judge);
+        RouteHealthObservation asked = ofRequests(judge);
         if (judge.areVisitorsLost(failure, errors, reached)) {
             visitors.giveUp();
         }
-        RouteEvidence found = judge.withVisitors(asked, errors, failure != null);
+        RouteHealthObservation found = judge.withVisitors(asked, errors, failure != null);
         if (found.result() != Result.PENDING || !now.isBefore(graceEnd)) {
             shown = found;
             graceEnd = Instant.MIN;
@@ -312,7 +312,7 @@ final class RouteHealth {
         return shown;
     }
 
-    private RouteEvidence ofRequests(RouteHealthEvaluator judge) {
+    private RouteHealthObservation ofRequests(RouteHealthEvaluator judge) {
         if (failure != null && judge.isUnlikeVisitors(failure)) {
             dropRequest(failure);
             return judge.servedVisitors();

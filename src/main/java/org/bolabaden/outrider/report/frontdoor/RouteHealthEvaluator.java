@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.bolabaden.outrider.health.outliers.SiteWideErrorRate;
 import org.bolabaden.outrider.report.frontdoor.ProxyRoute.Trait;
 import org.bolabaden.outrider.report.frontdoor.SiteProbeResult.Kind;
-import org.bolabaden.outrider.report.verdict.RouteEvidence;
-import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation.Result;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.jspecify.annotations.Nullable;
@@ -26,10 +26,10 @@ record RouteHealthEvaluator(
         RouteTrafficTracker visitors,
         ProbeSuccessHistory worked,
         RouteProbeSchedule requests,
-        RouteEvidence shown,
+        RouteHealthObservation shown,
         Instant changed,
         Instant now) {
-    static final Duration LASTING = RouteEvidence.CONFIRMATION;
+    static final Duration LASTING = RouteHealthObservation.CONFIRMATION;
     // A client's timeout and the probe's own lie within this time.
     private static final Duration ONE_HANG = Duration.ofSeconds(20);
     // Visitors who were served speak against a request that has never worked for this long.
@@ -42,7 +42,7 @@ record RouteHealthEvaluator(
     record Exchange(SiteProbe visit, SiteProbeResult answer) {}
 
     /** Adds what the visitors get to what the requests show. */
-    RouteEvidence withVisitors(RouteEvidence asked, Optional<SiteWideErrorRate> errors, boolean requestFails) {
+    RouteHealthObservation withVisitors(RouteHealthObservation asked, Optional<SiteWideErrorRate> errors, boolean requestFails) {
         if (asked.result() == Result.FAILED) {
             return errors.isPresent() || visitors.keepFailing(SOME, now) || shown.metByVisitors() ? asked.met() : asked;
         }
@@ -84,7 +84,7 @@ record RouteHealthEvaluator(
                 && servesVisitors(failing, 1);
     }
 
-    RouteEvidence ofFailure(ProbeFailureStreak failing) {
+    RouteHealthObservation ofFailure(ProbeFailureStreak failing) {
         if (way.isPort() && servesVisitors(failing, SOME)) {
             return failing.evidence(way, Result.ERRORS);
         }
@@ -117,7 +117,7 @@ record RouteHealthEvaluator(
                 && (way.isPort() || visitors.servedAt().isAfter(now.minus(REMEMBERED)));
     }
 
-    RouteEvidence ofAnswer(@Nullable Exchange good) {
+    RouteHealthObservation ofAnswer(@Nullable Exchange good) {
         if (good == null || (requests.areOpen() && requests.round() != ProbeTrigger.REST)) {
             return withoutAnswer();
         }
@@ -128,7 +128,7 @@ record RouteHealthEvaluator(
         return way.is(Trait.HAND_WRITTEN) ? ofHandWritten(good, seen) : plain(Result.ANSWERED, seen);
     }
 
-    private RouteEvidence ofHandWritten(Exchange last, String seen) {
+    private RouteHealthObservation ofHandWritten(Exchange last, String seen) {
         int status = last.answer().status();
         if (visitors.total().served() > 0 || status == 401 || status == 403) {
             worked.add(last.visit(), last.answer());
@@ -146,8 +146,8 @@ record RouteHealthEvaluator(
                                 lost ? SiteProbeAdvice.ofFailure(way) : SiteProbeAdvice.toVerify(way, last.answer()));
     }
 
-    private RouteEvidence withoutAnswer() {
-        RouteEvidence known = way.known();
+    private RouteHealthObservation withoutAnswer() {
+        RouteHealthObservation known = way.known();
         if (requests.areOpen()
                 && known.result() != Result.FAILED
                 && known.result() != Result.UNVERIFIED
@@ -171,16 +171,16 @@ record RouteHealthEvaluator(
                 : known;
     }
 
-    RouteEvidence servedVisitors() {
+    RouteHealthObservation servedVisitors() {
         return plain(Result.ANSWERED, "clients are served");
     }
 
-    private RouteEvidence pending() {
+    private RouteHealthObservation pending() {
         return way.known()
                 .with(Result.PENDING, RequestPathStep.CONTAINER, "the last request has not been answered yet", "");
     }
 
-    private RouteEvidence plain(Result result, String seen) {
+    private RouteHealthObservation plain(Result result, String seen) {
         return way.known().with(result, RequestPathStep.ROUTER, seen, "");
     }
 }

@@ -19,17 +19,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
+import org.bolabaden.outrider.apply.haproxy.BackendEntryPointReporter;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.traefik.RouterStatusCounts;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.outliers.SiteWideErrorRate;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
-import org.bolabaden.outrider.plan.PlanUpdate;
+import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.report.traffic.HealthCheckCounter;
-import org.bolabaden.outrider.report.verdict.RouteEvidence;
-import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation.Result;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
@@ -63,8 +63,8 @@ public final class RouteMonitor {
     private Map<String, ClientRequestCounts> countedByTraefik = Map.of();
     private Map<String, RequestCounts> countedByHaproxy = Map.of();
     private boolean atRest;
-    private volatile List<RouteEvidence> evidence = List.of();
-    private volatile List<RouteEvidence> withoutTraefik = List.of();
+    private volatile List<RouteHealthObservation> evidence = List.of();
+    private volatile List<RouteHealthObservation> withoutTraefik = List.of();
     private volatile List<SiteRequestPathFault> failedContainers = List.of();
 
     /**
@@ -76,7 +76,7 @@ public final class RouteMonitor {
      * @param peers is run when {@link #failedContainers} has changed, and must not block
      */
     public record Inputs(
-            Optional<HaproxyFrontends> haproxy,
+            Optional<BackendEntryPointReporter> haproxy,
             TraefikMetricsExporter traefik,
             HealthCheckCounter counts,
             Supplier<Map<ServiceName, SiteWideErrorRate>> errors,
@@ -94,12 +94,12 @@ public final class RouteMonitor {
 
     /** Sends the requests that are due, and weighs the answers that have come. It waits for none. */
     void look(
-            PlanUpdate update,
+            PlanToApply update,
             Optional<TraefikConfig> traefik,
             Map<ServedHostName, RouterTable.Fate> fates,
             Map<String, Boolean> passed) {
         Instant now = Instant.EPOCH.plusNanos(System.nanoTime());
-        Optional<HaproxyFrontends.Reading> haproxy = inputs.haproxy().flatMap(HaproxyFrontends::read);
+        Optional<BackendEntryPointReporter.Reading> haproxy = inputs.haproxy().flatMap(BackendEntryPointReporter::read);
         List<Long> templates = update.running().settings().templates().stream()
                 .filter(template -> !template.isBuiltin())
                 .map(template -> new File(template.input()).lastModified())
@@ -220,7 +220,7 @@ public final class RouteMonitor {
 
         records.forEach((key, record) -> {
             if (!next.containsKey(key)) {
-                RouteEvidence known = record.way().known();
+                RouteHealthObservation known = record.way().known();
                 record.follow(ProxyRoute.pending(record.way().proxy(), known.name(), known.host()), now);
                 dormant.put(key, record);
             }
@@ -252,7 +252,7 @@ public final class RouteMonitor {
         Map<String, ClientRequestCounts> traefik =
                 traefikCounts.of(List.of(results), () -> ClientRequestCounts.of(results));
         Map<String, RequestCounts> haproxy =
-                inputs.haproxy().map(HaproxyFrontends::requests).orElse(Map.of());
+                inputs.haproxy().map(BackendEntryPointReporter::requests).orElse(Map.of());
         if (!newWays && traefik.equals(countedByTraefik) && haproxy.equals(countedByHaproxy)) {
             return false;
         }
@@ -303,11 +303,11 @@ public final class RouteMonitor {
     }
 
     private void publish(Instant now) {
-        List<RouteEvidence> all = new ArrayList<>();
-        List<RouteEvidence> doubted = new ArrayList<>();
+        List<RouteHealthObservation> all = new ArrayList<>();
+        List<RouteHealthObservation> doubted = new ArrayList<>();
         List<SiteRequestPathFault> failed = new ArrayList<>();
         for (RouteHealth record : records.values()) {
-            RouteEvidence seen = record.evidence(now);
+            RouteHealthObservation seen = record.evidence(now);
             all.add(seen);
             doubted.add(
                     seen.result().passes() && record.way().proxy().equals(VerdictInput.TRAEFIK)
@@ -321,7 +321,7 @@ public final class RouteMonitor {
                         Optional.of(seen.name()),
                         new RequestPathStepFault(
                                 seen.step(),
-                                RouteEvidence.KIND,
+                                RouteHealthObservation.KIND,
                                 "a failing request",
                                 seen.account(),
                                 seen.next(),
@@ -345,7 +345,7 @@ public final class RouteMonitor {
     }
 
     /** The caller says whether Traefik answers, because this watch's own thread may be waiting for it. */
-    List<RouteEvidence> evidence(boolean traefikAnswers) {
+    List<RouteHealthObservation> evidence(boolean traefikAnswers) {
         return traefikAnswers ? evidence : withoutTraefik;
     }
 

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.ServiceTree;
@@ -21,8 +21,8 @@ import org.bolabaden.outrider.support.names.HostName;
 /** What lies behind one router of the user's: its middlewares, its services and their servers. Pure. */
 record RouterMiddlewareChain(
         Router router, List<Middleware> middlewares, List<TraefikService> services, List<URI> servers) {
-    static RouterMiddlewareChain of(Router router, TraefikConfig traefik, RequestChainResolver chains) {
-        List<RequestChain> passages = chains.passages(
+    static RouterMiddlewareChain of(Router router, TraefikConfig traefik, RouterChainResolver chains) {
+        List<RouterMiddlewareServiceChain> passages = chains.passages(
                 router, router.entryPoints().stream().findFirst().orElse(""));
         return new RouterMiddlewareChain(
                 router,
@@ -70,7 +70,7 @@ record RouterMiddlewareChain(
                 .with(Trait.SHIELDED, shielded)
                 .with(Trait.NEVER_ASKED, page.isEmpty())
                 .with(Trait.UNSURE, services.stream().anyMatch(TraefikService::h2c))
-                .endingAt(new ProbedApplication(
+                .endingAt(new ApplicationProbeTargets(
                         servers.isEmpty() || (checked && !shielded) ? "" : router.service(),
                         containers,
                         logins(),

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.report.frontdoor;
 
 import org.bolabaden.outrider.health.outliers.SiteWideErrorRate;
-import org.bolabaden.outrider.report.verdict.RouteEvidence;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 
 /** Says what to do about a request that was not answered well. It guesses no cause. */
@@ -20,10 +20,10 @@ final class SiteProbeAdvice {
                 + way.proxy() + "'s network.";
     }
 
-    static RouteEvidence ofLostVisitors(ProxyRoute way) {
+    static RouteHealthObservation ofLostVisitors(ProxyRoute way) {
         return way.known()
                 .with(
-                        way.isPort() ? RouteEvidence.Result.PARTLY_FAILED : RouteEvidence.Result.FAILED,
+                        way.isPort() ? RouteHealthObservation.Result.PARTLY_FAILED : RouteHealthObservation.Result.FAILED,
                         RequestPathStep.CONTAINER,
                         way.isPort()
                                 ? "the server takes connections, but clients keep sending data and get none back"
@@ -32,10 +32,10 @@ final class SiteProbeAdvice {
                 .met();
     }
 
-    static RouteEvidence ofErrors(ProxyRoute way, SiteWideErrorRate errors) {
+    static RouteHealthObservation ofErrors(ProxyRoute way, SiteWideErrorRate errors) {
         return way.known()
                 .with(
-                        RouteEvidence.Result.ERRORS,
+                        RouteHealthObservation.Result.ERRORS,
                         RequestPathStep.CONTAINER,
                         "its checks pass, but " + errors.words(),
                         "Look at the application's log, and at what it depends on, such as its database.")

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.routes.HopHeaders;
-import org.bolabaden.outrider.report.verdict.RouteEvidence;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
 
 /**
  * What a {@link SiteProbe} got, and what that shows. Pure.
@@ -54,7 +54,7 @@ record SiteProbeResult(Kind kind, int status, String words, List<SiteProbe> foll
                 && header.apply("Location").filter(visit::isAt).isPresent()
                 && header.apply("Set-Cookie").isEmpty()) {
             return new SiteProbeResult(
-                    Kind.FAILED, status, RouteEvidence.answeredWith(status) + ", a redirect to itself");
+                    Kind.FAILED, status, RouteHealthObservation.answeredWith(status) + ", a redirect to itself");
         }
         String text =
                 MARKUP.matcher(body).replaceAll(" ").replaceAll("\\s+", " ").strip();
@@ -63,7 +63,7 @@ record SiteProbeResult(Kind kind, int status, String words, List<SiteProbe> foll
                 header.apply("Server").isEmpty() && header.apply("Content-Type").isEmpty();
         Kind kind =
                 switch (status) {
-                    case 502, 503, 504, HopHeaders.ABSENT -> Kind.FAILED;
+                    case 502, 503, 504, NodeForwardingHeaders.ABSENT -> Kind.FAILED;
                     case 500 ->
                         bare && (text.isEmpty() || text.equals("Internal Server Error")) ? Kind.FAILED : Kind.UNCLEAR;
                     case 400 -> WANTS_TLS.matcher(text).find() ? Kind.FAILED : Kind.UNCLEAR;
@@ -72,7 +72,7 @@ record SiteProbeResult(Kind kind, int status, String words, List<SiteProbe> foll
                 };
         boolean wantsTls = status == 400 && kind == Kind.FAILED;
         return new SiteProbeResult(
-                kind, status, RouteEvidence.answeredWith(status) + (wantsTls ? ", which mentions HTTPS" : ""));
+                kind, status, RouteHealthObservation.answeredWith(status) + (wantsTls ? ", which mentions HTTPS" : ""));
     }
 
     /** The words leave out where the redirects led, since a location may hold a key. */

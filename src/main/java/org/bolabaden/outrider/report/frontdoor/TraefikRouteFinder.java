@@ -13,21 +13,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.HealthCheckLabels;
-import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.names.RequestedHostPort;
+import org.bolabaden.outrider.fleet.routing.names.RequestedHostOrPort;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 import org.bolabaden.outrider.report.frontdoor.ProxyRoute.Trait;
 import org.bolabaden.outrider.report.frontdoor.RouterTable.Fate;
-import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation.Result;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
@@ -42,7 +42,7 @@ final class TraefikRouteFinder {
 
     private final Configuration running;
     private final TraefikConfig traefik;
-    private final RequestChainResolver chains;
+    private final RouterChainResolver chains;
     private final List<Long> templates;
     private final Map<String, Boolean> passedOn;
     private final Map<List<String>, Fate> fates = new HashMap<>();
@@ -64,7 +64,7 @@ final class TraefikRouteFinder {
         this.passedOn = passedOn;
         this.running = running;
         this.traefik = traefik;
-        this.chains = new RequestChainResolver(traefik);
+        this.chains = new RouterChainResolver(traefik);
         this.templates = templates;
         read.forEach((name, fate) -> fates.put(List.of(name.service(), name.host()), fate));
         this.byShortName = Stream.concat(
@@ -144,11 +144,11 @@ final class TraefikRouteFinder {
             return through(way, own.get(), visited).with(Trait.OWN_CONTAINER, true);
         }
         List<Middleware> middlewares =
-                RequestChainResolver.flatten(Protocol.HTTP, traefik.http().middlewares(), routed.middlewares());
+                RouterChainResolver.flatten(Protocol.HTTP, traefik.http().middlewares(), routed.middlewares());
         // Only the container's node knows whether a guard starts the container, and that node reports its own request.
         boolean guarded = visited.service()
                 .route()
-                .filter(route -> route.guard() != GuardMiddlewareKind.NONE)
+                .filter(route -> route.guard() != InterceptingMiddlewareKind.NONE)
                 .isPresent();
         // A drained copy is off this route, but redeploy has it asked.
         List<SiteProbe> aside = own.map(
@@ -199,11 +199,11 @@ final class TraefikRouteFinder {
     Stream<ProxyRoute> ofOtherNames(PlannedRouting routing, Set<String> served) {
         Optional<NodeName> self =
                 Optional.of(running.registry().nameOf(running.settings().node()));
-        Map<String, List<RequestedHostPort>> own = routing.names().rows().stream()
+        Map<String, List<RequestedHostOrPort>> own = routing.names().rows().stream()
                 .filter(row -> row.node().equals(self) && !row.host().isEmpty())
-                .filter(row -> row.source() == RequestedHostPort.Source.HTTP_ROUTER
-                        || row.source() == RequestedHostPort.Source.TCP_ROUTER)
-                .collect(Collectors.groupingBy(RequestedHostPort::host, TreeMap::new, Collectors.toList()));
+                .filter(row -> row.source() == RequestedHostOrPort.Source.HTTP_ROUTER
+                        || row.source() == RequestedHostOrPort.Source.TCP_ROUTER)
+                .collect(Collectors.groupingBy(RequestedHostOrPort::host, TreeMap::new, Collectors.toList()));
         return Stream.concat(
                 routing.passed().stream()
                         .flatMap(name -> passed(
@@ -213,13 +213,13 @@ final class TraefikRouteFinder {
                         .flatMap(host -> atHome(host.getKey(), host.getValue())));
     }
 
-    private Stream<Router> routers(RequestedHostPort row) {
-        Protocol protocol = row.source() == RequestedHostPort.Source.TCP_ROUTER ? Protocol.TCP : Protocol.HTTP;
+    private Stream<Router> routers(RequestedHostOrPort row) {
+        Protocol protocol = row.source() == RequestedHostOrPort.Source.TCP_ROUTER ? Protocol.TCP : Protocol.HTTP;
         return byShortName.getOrDefault(row.asker(), List.of()).stream()
                 .filter(router -> router.protocol() == protocol);
     }
 
-    private Stream<ProxyRoute> passed(PassthroughService passed, List<RequestedHostPort> rows) {
+    private Stream<ProxyRoute> passed(PassthroughService passed, List<RequestedHostOrPort> rows) {
         String name = passed.service().name().value();
         String host = passed.copies().name().host();
         if (passed.isPassedOn()) {
@@ -232,7 +232,7 @@ final class TraefikRouteFinder {
         }
         boolean here = passed.byBackend().entrySet().stream()
                 .anyMatch(copy -> copy.getKey().local() && copy.getValue().serves());
-        List<RequestedHostPort> served = rows.stream()
+        List<RequestedHostOrPort> served = rows.stream()
                 .filter(row -> here && row.port() == passed.copies().name().port())
                 .toList();
         return ofRouters(name, host, served)
@@ -241,14 +241,14 @@ final class TraefikRouteFinder {
     }
 
     /** Returns one route for each rule of the host's routers on this node. The rows are sorted by port, so HTTPS comes before HTTP. */
-    private Stream<ProxyRoute> ofRouters(String name, String host, List<RequestedHostPort> rows) {
+    private Stream<ProxyRoute> ofRouters(String name, String host, List<RequestedHostOrPort> rows) {
         List<String> rules = rows.stream()
                 .flatMap(this::routers)
                 .flatMap(router -> router.rule().stream())
                 .map(Rule::text)
                 .toList();
         Map<String, ProxyRoute> byRule = new LinkedHashMap<>();
-        for (RequestedHostPort row : rows.reversed()) {
+        for (RequestedHostOrPort row : rows.reversed()) {
             routers(row)
                     .filter(Router::enabled)
                     .forEach(router -> direct(name, host, router)
@@ -287,7 +287,7 @@ final class TraefikRouteFinder {
         }
     }
 
-    private Stream<ProxyRoute> atHome(String host, List<RequestedHostPort> rows) {
+    private Stream<ProxyRoute> atHome(String host, List<RequestedHostOrPort> rows) {
         List<Router> all = rows.stream().flatMap(this::routers).toList();
         if (!all.isEmpty() && all.stream().noneMatch(Router::enabled)) {
             return Stream.of(withoutRouter(
@@ -300,7 +300,7 @@ final class TraefikRouteFinder {
     }
 
     /** Only the entry points for visitors have a known address. At others, and behind client certificates, the container is asked. */
-    private Optional<ProxyRoute> ofRouter(String name, RequestedHostPort row, Router router, List<String> rules) {
+    private Optional<ProxyRoute> ofRouter(String name, RequestedHostOrPort row, Router router, List<String> rules) {
         String host = row.host();
         if (router.protocol() != Protocol.HTTP
                 || !HostName.isValid(host)

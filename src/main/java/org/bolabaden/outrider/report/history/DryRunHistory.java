@@ -16,7 +16,7 @@ import org.bolabaden.outrider.apply.haproxy.traffic.Observation;
 import org.bolabaden.outrider.apply.haproxy.traffic.Observation.Progress;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
-import org.bolabaden.outrider.support.json.JsonRecords;
+import org.bolabaden.outrider.support.json.JsonRecordCodec;
 
 /** The observations of this process and of those before it. One thread writes, and any may read. */
 final class DryRunHistory {
@@ -50,7 +50,7 @@ final class DryRunHistory {
                 .toList();
         List<Observation> ongoing = unstored.subList(ended.size(), unstored.size());
         journal.append(Stream.concat(interrupted.stream(), ended.stream())
-                .map(JsonRecords::text)
+                .map(JsonRecordCodec::text)
                 .toList());
         interrupted = List.of();
         observer.stored(ended.size());
@@ -73,7 +73,7 @@ final class DryRunHistory {
                         observer.unstored().stream(),
                         interrupted.stream(),
                         journal.newestFirst("")
-                                .flatMap(line -> JsonRecords.readIfValid(line, Observation.class).stream()))
+                                .flatMap(line -> JsonRecordCodec.readIfValid(line, Observation.class).stream()))
                 .flatMap(Function.identity())
                 .filter(one -> !one.until().isBefore(since))
                 .forEach(one ->

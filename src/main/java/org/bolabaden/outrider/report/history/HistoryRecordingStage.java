@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.report.history;
 
-import static org.bolabaden.outrider.report.history.SamplingInterval.INTERVAL;
+import static org.bolabaden.outrider.report.history.HistorySamplingPolicy.INTERVAL;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DurableDirectory;
 import org.bolabaden.outrider.support.files.MonitoredStateWriter;
-import org.bolabaden.outrider.support.json.JsonRecords;
+import org.bolabaden.outrider.support.json.JsonRecordCodec;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
@@ -147,17 +147,17 @@ public final class HistoryRecordingStage implements Stage {
             return INTERVAL.dividedBy(2);
         }
         int quiet = quietTurns.incrementAndGet();
-        SamplingInterval.Step step = lastHealthySample
-                .map(last -> SamplingInterval.whileHealthy(quiet, last.backends()))
-                .orElse(SamplingInterval.Step.SAMPLE);
-        if (step == SamplingInterval.Step.SAMPLE) {
+        HistorySamplingPolicy.Step step = lastHealthySample
+                .map(last -> HistorySamplingPolicy.whileHealthy(quiet, last.backends()))
+                .orElse(HistorySamplingPolicy.Step.SAMPLE);
+        if (step == HistorySamplingPolicy.Step.SAMPLE) {
             Sample sample = look();
             lastHealthySample = Optional.of(sample)
                     .filter(seen ->
                             seen.overview().causes().stream().allMatch(cause -> cause.condition() == Condition.WELL));
-            return SamplingInterval.afterSample(sample.backends());
+            return HistorySamplingPolicy.afterSample(sample.backends());
         }
-        if (step == SamplingInterval.Step.COUNT_TRAFFIC) {
+        if (step == HistorySamplingPolicy.Step.COUNT_TRAFFIC) {
             countTraffic(totals.get(), clock.instant());
         }
         skippedUntil = Optional.of(clock.instant());
@@ -225,7 +225,7 @@ public final class HistoryRecordingStage implements Stage {
 
     private void write(Instant now, boolean all) throws IOException {
         DurableDirectory.makePrivate(directory);
-        journal.append(unwritten.stream().map(JsonRecords::text).toList());
+        journal.append(unwritten.stream().map(JsonRecordCodec::text).toList());
         SavedOpenIncidents still;
         synchronized (this) {
             unwritten.clear();
@@ -268,7 +268,7 @@ public final class HistoryRecordingStage implements Stage {
         Predicate<Incident> wanted = one ->
                 about.isEmpty() || one.node().equals(about) || one.services().contains(about.get());
         List<Incident> kept = journal.newestFirst(about.orElse(""))
-                .flatMap(line -> JsonRecords.readIfValid(line, Incident.class).stream())
+                .flatMap(line -> JsonRecordCodec.readIfValid(line, Incident.class).stream())
                 .filter(wanted)
                 .limit(limit)
                 .toList();

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.report.verdict.RouteEvidence;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
 import org.bolabaden.outrider.support.cause.CauseKind;
 
 /**
@@ -17,7 +17,7 @@ record DebouncedAlarm(Alarm alarm, Instant since, Optional<Instant> firstCrash, 
     static DebouncedAlarm begin(Alarm alarm, AlertDelay delay, Instant now) {
         boolean probed = delay.isSet() && alarm.cause().kind() == CauseKind.VISIT;
         return new DebouncedAlarm(
-                alarm, probed ? now.minus(RouteEvidence.CONFIRMATION) : now, Optional.empty(), Optional.empty());
+                alarm, probed ? now.minus(RouteHealthObservation.CONFIRMATION) : now, Optional.empty(), Optional.empty());
     }
 
     DebouncedAlarm present(Alarm latest, boolean crashed, Instant now) {

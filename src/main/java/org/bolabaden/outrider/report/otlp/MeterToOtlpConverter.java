@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.observe.MetricsWriter.MetricType;
 record MeterToOtlpConverter(CollectorRegistry registry) {
     private static final String BOUND = "le";
 
-    List<MetricData> all(MetricExportContext frame) {
+    List<MetricData> all(SharedMetricMetadata frame) {
         OtlpMetricsCollector plain = new OtlpMetricsCollector(frame);
         List<MetricData> all = new ArrayList<>();
         for (MetricFamilySamples family : Collections.list(registry.metricFamilySamples())) {
@@ -72,7 +72,7 @@ record MeterToOtlpConverter(CollectorRegistry registry) {
             }
         }
 
-        HistogramPointData point(MetricExportContext frame, Attributes labels) {
+        HistogramPointData point(SharedMetricMetadata frame, Attributes labels) {
             return HistogramPointData.create(
                     frame.began(), frame.now(), labels, sum, false, 0, false, 0, bounds, counts);
         }
@@ -83,7 +83,7 @@ record MeterToOtlpConverter(CollectorRegistry registry) {
         }
     }
 
-    private static MetricData histogram(MetricExportContext frame, MetricFamilySamples family) {
+    private static MetricData histogram(SharedMetricMetadata frame, MetricFamilySamples family) {
         Map<Attributes, Series> series = new LinkedHashMap<>();
         for (Sample sample : family.samples) {
             series.computeIfAbsent(labels(sample), labels -> new Series()).add(family, sample);

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.observe.MetricsWriter.MetricType;
 
 /** Collects the metric families that a source writes, as OTLP data. */
 final class OtlpMetricsCollector implements MetricsWriter {
-    private final MetricExportContext frame;
+    private final SharedMetricMetadata frame;
     private final List<MetricData> done = new ArrayList<>();
     private final Map<String, List<DoublePointData>> points = new LinkedHashMap<>();
     private String name = "";
@@ -31,7 +31,7 @@ final class OtlpMetricsCollector implements MetricsWriter {
     private MetricType type = MetricType.GAUGE;
     private AttributesBuilder labels = Attributes.builder();
 
-    OtlpMetricsCollector(MetricExportContext frame) {
+    OtlpMetricsCollector(SharedMetricMetadata frame) {
         this.frame = frame;
     }
 

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.report.stages;
 
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
-import org.bolabaden.outrider.report.verdict.RouteEvidence;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 record AuthServerAddressAdvice(RoutingStage discovery) {
     private static final String TRAEFIKS_ERROR = "answered with 500";
 
-    RouteEvidence addedTo(RouteEvidence way) {
+    RouteHealthObservation addedTo(RouteHealthObservation way) {
         return remedy(way.host(), way.seen())
                 .map(next -> way.with(way.result(), way.step(), way.seen(), next))
                 .orElse(way);

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
-import org.bolabaden.outrider.config.distribution.DistributionStatus;
+import org.bolabaden.outrider.config.distribution.RegistrySyncStatus;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.load.warnings.ApiListenAddressWarning;
 import org.bolabaden.outrider.config.registry.load.warnings.IgnoredServicesFileWarning;
 import org.bolabaden.outrider.config.registry.load.warnings.PortConflictWarning;
-import org.bolabaden.outrider.config.registry.running.SuspiciousChange;
+import org.bolabaden.outrider.config.registry.running.SuspiciousRegistryChange;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
-import org.bolabaden.outrider.report.verdict.NotReadyCauses;
+import org.bolabaden.outrider.report.verdict.StartupAndMaintenanceDiagnostics;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -30,9 +30,9 @@ final class ConfigurationFaultCollector {
         this.now = now;
     }
 
-    static List<Cause> of(QueryableStages stages, Instant now) {
+    static List<Cause> of(StageQueryFacade stages, Instant now) {
         ConfigurationFaultCollector found = new ConfigurationFaultCollector(now);
-        Optional<SuspiciousChange> held = stages.registry().heldChange();
+        Optional<SuspiciousRegistryChange> held = stages.registry().heldChange();
         if (held.isPresent()) {
             found.add(
                     CauseKind.REGISTRY_HELD,
@@ -46,7 +46,7 @@ final class ConfigurationFaultCollector {
                     "an earlier services.yaml is still in use",
                     "Correct the files: 'outrider lint' lists the errors.");
         }
-        DistributionStatus distribution = stages.distribution().status();
+        RegistrySyncStatus distribution = stages.distribution().status();
         found.add(
                 CauseKind.DISTRIBUTION,
                 distribution.remoteError(),
@@ -98,7 +98,7 @@ final class ConfigurationFaultCollector {
         if (stages.settings().haproxy().socket().isPresent()
                 && stages.actual().isEmpty()
                 && stages.haproxy().filter(HaproxyStage::isSilent).isEmpty()) {
-            found.causes.add(NotReadyCauses.waiting(
+            found.causes.add(StartupAndMaintenanceDiagnostics.waiting(
                     VerdictInput.HAPROXY,
                     "HAProxy has not answered yet",
                     "its runtime socket has not been read yet",

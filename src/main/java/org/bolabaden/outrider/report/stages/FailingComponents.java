@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.FaultCauseProvider;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.EventNames;
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
  * Makes a cause of every source, file and thread that keeps failing. A part needs no code for that: it fails from its event
  * {@code NAME_failed} until its event {@code NAME_recovered}, and a thread while its turns end with a bug. Safe for use by several threads.
  */
-public final class FailingComponents implements Stage, FaultCauseProvider {
+public final class FailingComponents implements Stage, DiagnosticsProvider {
 
     private static final String FAILED = "_failed";
     private static final String RECOVERED = "_recovered";

@@ -13,10 +13,10 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.health.drain.DrainRefusedException;
 import org.bolabaden.outrider.health.drain.DrainTarget;
-import org.bolabaden.outrider.plan.EffectiveBackends;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 
 /** Finds out whether a drain can move clients in a HAProxy whose file the user wrote. */
-record HaproxyDrainPrecheck(QueryableStages stages) {
+record HaproxyDrainPrecheck(StageQueryFacade stages) {
     private static final int MAX_NAMES = 5;
     private static final Set<String> LASTING = Set.of("down", "maint", "missing");
 
@@ -69,7 +69,7 @@ record HaproxyDrainPrecheck(QueryableStages stages) {
     /** Returns the backends that cannot take over a drained backend's clients, because HAProxy keeps them out. */
     Set<BackendId> keptOut() {
         Set<String> steered = steering().backends().keySet();
-        EffectiveBackends proxies = stages.proxies();
+        BackendsReceivingTraffic proxies = stages.proxies();
         Set<BackendId> out = new HashSet<>();
         stages.plan().services().forEach((name, service) -> {
             if (steered.contains(name.value())) {

@@ -20,7 +20,7 @@ final class LocalContainerFaults {
 
     private LocalContainerFaults() {}
 
-    static List<SiteRequestPathFault> of(QueryableStages stages) {
+    static List<SiteRequestPathFault> of(StageQueryFacade stages) {
         return Stream.of(
                         NodeStateCollector.usesFinders() ? found(stages) : Stream.<SiteRequestPathFault>empty(),
                         unhealthy(stages),
@@ -30,7 +30,7 @@ final class LocalContainerFaults {
                 .toList();
     }
 
-    private static Stream<SiteRequestPathFault> found(QueryableStages stages) {
+    private static Stream<SiteRequestPathFault> found(StageQueryFacade stages) {
         return Stream.of(
                         stages.discovery().view().labelFaults().stream(),
                         stages.containers().faults().stream(),
@@ -40,7 +40,7 @@ final class LocalContainerFaults {
     }
 
     /** Traefik drops an unhealthy container by itself. One with a label of Outrider's own stays in use while its port is open. */
-    private static Stream<SiteRequestPathFault> unhealthy(QueryableStages stages) {
+    private static Stream<SiteRequestPathFault> unhealthy(StageQueryFacade stages) {
         return stages.discovery().view().containers().stream()
                 .filter(container ->
                         container.health() == Container.Health.UNHEALTHY && container.hasLabelBelow("outrider."))

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.containerhealth.CopyUnreadyReason;
+import org.bolabaden.outrider.fleet.containerhealth.ReplicaUnreadyReason;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.peers.Peers;
@@ -25,10 +25,10 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.verdict.CheckFailureClassifier;
-import org.bolabaden.outrider.report.verdict.DetectedFaultCauses;
-import org.bolabaden.outrider.report.verdict.LocalProxyEvidence;
+import org.bolabaden.outrider.report.verdict.DiagnosticFindings;
+import org.bolabaden.outrider.report.verdict.LocalProxyObservations;
 import org.bolabaden.outrider.report.verdict.NodeState;
-import org.bolabaden.outrider.report.verdict.NonBackendCheckFault;
+import org.bolabaden.outrider.report.verdict.InfrastructureCheckFailure;
 import org.bolabaden.outrider.report.verdict.StartingContainerNotices;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -37,7 +37,7 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 /** Copies what the stages know into one {@link NodeState}. It judges nothing, and asks no proxy and no peer. */
 final class NodeStateCollector {
 
-    private final QueryableStages stages;
+    private final StageQueryFacade stages;
     private final Instant now = Instant.now();
     private final Plan plan;
     private final Map<BackendId, BackendHealth> health;
@@ -45,7 +45,7 @@ final class NodeStateCollector {
     private final EventSilences planned;
     private final NodeName self;
 
-    NodeStateCollector(QueryableStages stages) {
+    NodeStateCollector(StageQueryFacade stages) {
         this.stages = stages;
         plan = stages.plan();
         health = stages.health().snapshot();
@@ -70,7 +70,7 @@ final class NodeStateCollector {
                     cause -> cause.kind() == CauseKind.PART && cause.subject().equals("traefik_metrics"));
         }
         RequestPathFaultCollector names = new RequestPathFaultCollector(stages, plan, health, planned);
-        LocalProxyEvidence edge = new LocalProxyEvidence(
+        LocalProxyObservations edge = new LocalProxyObservations(
                 stages.frontDoor().ways().stream()
                         .map(new AuthServerAddressAdvice(stages.discovery())::addedTo)
                         .toList(),
@@ -92,8 +92,8 @@ final class NodeStateCollector {
                 List.copyOf(failures),
                 edge,
                 usesFinders()
-                        ? new DetectedFaultCauses(List.copyOf(found), names.found(), checkFaults())
-                        : DetectedFaultCauses.NONE);
+                        ? new DiagnosticFindings(List.copyOf(found), names.found(), checkFaults())
+                        : DiagnosticFindings.NONE);
     }
 
     /** Traefik has no router for a container until its health check passes, so such a copy is among the gone ones. */
@@ -102,7 +102,7 @@ final class NodeStateCollector {
                         stages.services().backends().stream()
                                 .filter(backend -> stages.containers()
                                         .condition(backend.id())
-                                        .equals(Optional.of(CopyUnreadyReason.STARTING)))
+                                        .equals(Optional.of(ReplicaUnreadyReason.STARTING)))
                                 .map(backend -> StartingContainerNotices.note(
                                         backend.id().service(), backend.node(), now)),
                         PlannedRouting.of(plan).gone().all().stream()
@@ -126,8 +126,8 @@ final class NodeStateCollector {
         return since;
     }
 
-    private Map<BackendId, NonBackendCheckFault> checkFaults() {
-        Map<BackendId, NonBackendCheckFault> faults = new HashMap<>();
+    private Map<BackendId, InfrastructureCheckFailure> checkFaults() {
+        Map<BackendId, InfrastructureCheckFailure> faults = new HashMap<>();
         for (Backend backend : stages.services().backends()) {
             Optional.ofNullable(health.get(backend.id()))
                     .flatMap(known -> known.verdict().evidence().lastFailure())

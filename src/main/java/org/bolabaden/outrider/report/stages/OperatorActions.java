@@ -31,7 +31,7 @@ import org.jboss.logging.Logger;
  *
  * @param taking reloads the registry; given true, it accepts it however much it removes
  */
-public record OperatorActions(QueryableStages stages, Consumer<Boolean> taking) {
+public record OperatorActions(StageQueryFacade stages, Consumer<Boolean> taking) {
     private static final Duration LONGEST_RELOAD = Duration.ofSeconds(30);
     private static final Duration LONGEST_PLANNING = Duration.ofSeconds(2);
     private static final Duration LONGEST_MOVE = Duration.ofSeconds(30);

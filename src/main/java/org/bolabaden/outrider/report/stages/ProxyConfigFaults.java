@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.fleet.traefik.ApiHealth;
-import org.bolabaden.outrider.report.verdict.NotReadyCauses;
+import org.bolabaden.outrider.report.verdict.StartupAndMaintenanceDiagnostics;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 
@@ -18,7 +18,7 @@ final class ProxyConfigFaults {
     private ProxyConfigFaults() {}
 
     /** Returns the cause of an output, as an outage of the services that no proxy knows without it. */
-    static Optional<Cause> of(OutputStatus output, QueryableStages stages) {
+    static Optional<Cause> of(OutputStatus output, StageQueryFacade stages) {
         return of(output).map(cause -> {
             List<String> missing = stages.unrendered()
                     .of(
@@ -73,7 +73,7 @@ final class ProxyConfigFaults {
 
     private static Cause beingChecked(OutputStatus output) {
         Path file = output.template().output();
-        return NotReadyCauses.waiting(
+        return StartupAndMaintenanceDiagnostics.waiting(
                 file.toString(),
                 file.getFileName() + " is being checked",
                 output.reason().orElse(""),

@@ -28,8 +28,8 @@ import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.verdict.CheckFailureClassifier;
-import org.bolabaden.outrider.report.verdict.NonBackendCheckFault;
-import org.bolabaden.outrider.report.verdict.RouteEvidence;
+import org.bolabaden.outrider.report.verdict.InfrastructureCheckFailure;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
 import org.bolabaden.outrider.report.verdict.ServiceHostNameIndex;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 /** Collects the steps that fail on the way to the wanted names, from this node's stages and from its peers' reports. It asks nothing. */
 final class RequestPathFaultCollector {
 
-    private final QueryableStages stages;
+    private final StageQueryFacade stages;
     private final Plan plan;
     private final Map<BackendId, BackendHealth> health;
     private final EventSilences planned;
@@ -49,7 +49,7 @@ final class RequestPathFaultCollector {
     private @Nullable Map<String, List<Service>> servicesByHost;
 
     RequestPathFaultCollector(
-            QueryableStages stages, Plan plan, Map<BackendId, BackendHealth> health, EventSilences planned) {
+            StageQueryFacade stages, Plan plan, Map<BackendId, BackendHealth> health, EventSilences planned) {
         this.stages = stages;
         this.plan = plan;
         this.health = health;
@@ -74,7 +74,7 @@ final class RequestPathFaultCollector {
         return stages.peers().fleet().members().stream()
                 .flatMap(peer ->
                         ofOwner(peer.node(), peer.view().map(NodeReport::faults).orElse(List.of())))
-                .filter(name -> name.fault().kind().equals(RouteEvidence.KIND))
+                .filter(name -> name.fault().kind().equals(RouteHealthObservation.KIND))
                 .toList();
     }
 
@@ -84,7 +84,7 @@ final class RequestPathFaultCollector {
                         here(stages.frontDoor().lookups().faults().stream()),
                         here(ofOrders()),
                         reported(kind ->
-                                !kind.equals(LocalContainerFaults.UNHEALTHY) && !kind.equals(RouteEvidence.KIND)),
+                                !kind.equals(LocalContainerFaults.UNHEALTHY) && !kind.equals(RouteHealthObservation.KIND)),
                         peers().flatMap(this::ofPeer))
                 .flatMap(Function.identity())
                 .toList();
@@ -152,7 +152,7 @@ final class RequestPathFaultCollector {
                 && verdict.evidence()
                         .lastFailure()
                         .flatMap(why -> CheckFailureClassifier.of(why, true))
-                        .filter(NonBackendCheckFault::isOfCertificate)
+                        .filter(InfrastructureCheckFailure::isOfCertificate)
                         .isPresent();
     }
 

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.SiteClosure;
 
 /** Closes a site that an operator drains by its name: every service at its host, and at its container's name with or without www. */
-record SiteDrain(QueryableStages stages, Service site) {
+record SiteDrain(StageQueryFacade stages, Service site) {
 
     /**
      * Returns the site that the target names; empty if it is none for which Outrider writes a proxy's file.
@@ -35,7 +35,7 @@ record SiteDrain(QueryableStages stages, Service site) {
      * @throws DrainRefusedException if the request has a message that no visitor could be shown
      */
     static Optional<SiteDrain> of(
-            QueryableStages stages, DrainTarget target, DrainRequest request, Consumer<String> warnings)
+            StageQueryFacade stages, DrainTarget target, DrainRequest request, Consumer<String> warnings)
             throws DrainRefusedException {
         Optional<Service> service = Optional.empty();
         if (target instanceof DrainTarget.OfService named) {

@@ -60,7 +60,7 @@ public final class TraefikDrainProgress {
     }
 
     /** Returns the load of each drained backend that Traefik has a service for; none if its API has never answered. */
-    Map<BackendId, BackendSessionCounter.Busy> busy(QueryableStages stages) {
+    Map<BackendId, BackendSessionCounter.Busy> busy(StageQueryFacade stages) {
         Map<BackendId, Drained> drained =
                 poller.running().map(traefik -> drained(stages, traefik)).orElse(Map.of());
         List<TcpActivity> connections = connections(drained.values());
@@ -78,7 +78,7 @@ public final class TraefikDrainProgress {
     }
 
     /** A stream may outlast another drain, since its client reconnects to another copy. At a closed site it would go on writing. */
-    private long streams(QueryableStages stages, BackendId id, Drained backend, List<TcpActivity> connections) {
+    private long streams(StageQueryFacade stages, BackendId id, Drained backend, List<TcpActivity> connections) {
         List<TcpActivity> own = connections.stream()
                 .filter(one -> backend.addresses().containsKey(one.server()))
                 .toList();
@@ -86,22 +86,22 @@ public final class TraefikDrainProgress {
                 .service(id.service())
                 .filter(service -> isClosed(stages, service))
                 .flatMap(service -> poller.running()
-                        .map(traefik -> new OpenStreamCounter(traefik, stages.traefikMetrics()).among(own, service)))
+                        .map(traefik -> new WebSocketAndGrpcCounter(traefik, stages.traefikMetrics()).among(own, service)))
                 .orElse(0L);
     }
 
-    private static boolean isClosed(QueryableStages stages, Service service) {
+    private static boolean isClosed(StageQueryFacade stages, Service service) {
         return stages.drains().inForce().closures().containsKey(service.name());
     }
 
     /** Returns the URLs of this node's containers behind the route. */
-    public List<URI> containers(QueryableStages stages, DiscoveredRoute route) {
+    public List<URI> containers(StageQueryFacade stages, DiscoveredRoute route) {
         return poller.running().stream()
                 .flatMap(traefik -> servers(routersOf(route, stages, traefik), traefik))
                 .toList();
     }
 
-    private Map<BackendId, Drained> drained(QueryableStages stages, TraefikConfig traefik) {
+    private Map<BackendId, Drained> drained(StageQueryFacade stages, TraefikConfig traefik) {
         Set<BackendId> ids = stages.drained();
         Set<DrainId> drains =
                 stages.drains().inForce().all().stream().map(Drain::id).collect(Collectors.toSet());
@@ -163,7 +163,7 @@ public final class TraefikDrainProgress {
 
     /** Describes this node's container behind a route. Discovery knows whether it gets new requests. */
     private static Drained labelled(
-            DiscoveredRoute route, boolean wholeHost, QueryableStages stages, TraefikConfig traefik) {
+            DiscoveredRoute route, boolean wholeHost, StageQueryFacade stages, TraefikConfig traefik) {
         Stream<Router> ofHost = traefik.http().routers().values().stream()
                 .filter(router -> wholeHost
                         && !router.isOwn()
@@ -178,7 +178,7 @@ public final class TraefikDrainProgress {
         return new Drained(false, addresses);
     }
 
-    private static Stream<Router> routersOf(DiscoveredRoute route, QueryableStages stages, TraefikConfig traefik) {
+    private static Stream<Router> routersOf(DiscoveredRoute route, StageQueryFacade stages, TraefikConfig traefik) {
         return stages.discovery().view().own().stream()
                 .flatMap(offers -> offers.routes().stream())
                 .filter(offered -> offered.host().equals(route.host())

@@ -8,9 +8,9 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.HopHeaders;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.peers.SentProbeCountReports;
+import org.bolabaden.outrider.fleet.peers.PeerProbeCountExchange;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 
@@ -21,12 +21,12 @@ public final class HealthCheckCounter {
     private static final Set<Integer> OF_A_GATEWAY = Set.of(502, 503, 504);
 
     private final Supplier<Registry> registry;
-    private final SentProbeCountReports notices;
-    final ProxyProbeSubtractor atHaproxy = new ProxyProbeSubtractor();
-    final ProxyProbeSubtractor atTraefik = new ProxyProbeSubtractor();
+    private final PeerProbeCountExchange notices;
+    final ProxyRequestCountCorrector atHaproxy = new ProxyRequestCountCorrector();
+    final ProxyRequestCountCorrector atTraefik = new ProxyRequestCountCorrector();
     private final Map<ServiceName, Long> failures = new ConcurrentHashMap<>();
 
-    public HealthCheckCounter(Supplier<Registry> registry, SentProbeCountReports notices) {
+    public HealthCheckCounter(Supplier<Registry> registry, PeerProbeCountExchange notices) {
         this.registry = registry;
         this.notices = notices;
     }
@@ -36,8 +36,8 @@ public final class HealthCheckCounter {
         if (backend.url().isEmpty() || !hasMetARouter(result) || !isDiscovered(backend)) {
             return;
         }
-        SentProbeCountReports.Checked check =
-                new SentProbeCountReports.Checked(backend.id().service(), result.status() >= FIRST_ERROR);
+        PeerProbeCountExchange.Checked check =
+                new PeerProbeCountExchange.Checked(backend.id().service(), result.status() >= FIRST_ERROR);
         ProbeResult.Timings took = result.timings();
         // The TCP handshake takes one round trip, which Traefik's own measure of the request does not have.
         double seconds = Math.max(0, took.total() - took.dns() - took.tls() - 2 * took.connect()) / 1e9;
@@ -55,13 +55,13 @@ public final class HealthCheckCounter {
                         .map(FailureReason::kind)
                         .filter(FailureReason.Kind.RESPONSE_TIMEOUT::equals)
                         .isPresent()
-                : result.status() != HopHeaders.ABSENT;
+                : result.status() != NodeForwardingHeaders.ABSENT;
     }
 
     /** Takes a request that went through one of this node's proxies, which has counted it like a visitor's. */
     public void visited(Backend backend, boolean byHaproxy, int status, Duration took) {
-        SentProbeCountReports.Checked check =
-                new SentProbeCountReports.Checked(backend.id().service(), status >= FIRST_ERROR);
+        PeerProbeCountExchange.Checked check =
+                new PeerProbeCountExchange.Checked(backend.id().service(), status >= FIRST_ERROR);
         if (!isDiscovered(backend)) {
             (byHaproxy ? atHaproxy : atTraefik).add(backend.id().service(), check.failed());
         } else if (backend.local()) {
@@ -85,7 +85,7 @@ public final class HealthCheckCounter {
         }
     }
 
-    SentProbeCountReports notices() {
+    PeerProbeCountExchange notices() {
         return notices;
     }
 

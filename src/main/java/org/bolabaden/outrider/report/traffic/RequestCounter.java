@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.traffic.HaproxyRequestCounter;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.routes.HopHeaders;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
@@ -120,6 +120,6 @@ public final class RequestCounter implements MetricsWriter.Source {
                 .flatMap(service -> service.backends().stream())
                 .filter(backend -> !backend.local())
                 .flatMap(backend -> inputs.lastCheck().apply(backend.id()).stream())
-                .noneMatch(result -> result.passed() || (result.status() != 0 && result.status() != HopHeaders.ABSENT));
+                .noneMatch(result -> result.passed() || (result.status() != 0 && result.status() != NodeForwardingHeaders.ABSENT));
     }
 }

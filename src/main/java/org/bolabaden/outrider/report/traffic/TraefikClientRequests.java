@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.peers.SentProbeCountReports.Checked;
+import org.bolabaden.outrider.fleet.peers.PeerProbeCountExchange.Checked;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricKey;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
@@ -20,7 +20,7 @@ final class TraefikClientRequests {
     private static final int HELD_FOR_A_NODE = 5;
 
     private final MemoizedResult<SeriesToServiceMapper> mapping = new MemoizedResult<>();
-    private final Map<Checked, ContainerProbeSubtractor> held = new HashMap<>();
+    private final Map<Checked, ContainerRequestCountCorrector> held = new HashMap<>();
 
     // The last requests of a container are read after its router has gone, so the mapping before is asked too.
     private Optional<SeriesToServiceMapper> earlier = Optional.empty();
@@ -57,7 +57,7 @@ final class TraefikClientRequests {
         int most = HELD_FOR_A_NODE * Math.max(1, input.registry().nodes().size());
         held.forEach((key, requests) ->
                 visitors.merge(key.service(), requests.release(input.now(), most), RequestCounts::plus));
-        held.values().removeIf(ContainerProbeSubtractor::isEmpty);
+        held.values().removeIf(ContainerRequestCountCorrector::isEmpty);
         visitors.values().removeIf(RequestCounts.NONE::equals);
         return visitors;
     }
@@ -102,7 +102,7 @@ final class TraefikClientRequests {
         return new RequestCounts(streams, 0, 0, failed ? streams : 0, RequestCounts.Faults.NONE);
     }
 
-    private ContainerProbeSubtractor hold(Checked key) {
-        return held.computeIfAbsent(key, _ -> new ContainerProbeSubtractor(key.failed()));
+    private ContainerRequestCountCorrector hold(Checked key) {
+        return held.computeIfAbsent(key, _ -> new ContainerRequestCountCorrector(key.failed()));
     }
 }

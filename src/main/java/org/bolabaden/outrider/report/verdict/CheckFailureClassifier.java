@@ -21,23 +21,23 @@ public final class CheckFailureClassifier {
      * @param node whether the backend's host is a node; any other host may be a container, whose name goes when it
      *     stops
      */
-    public static Optional<NonBackendCheckFault> of(FailureReason why, boolean node) {
+    public static Optional<InfrastructureCheckFailure> of(FailureReason why, boolean node) {
         if (why.isOfOwnFile()) {
-            return Optional.of(NonBackendCheckFault.UNREADABLE_FILE);
+            return Optional.of(InfrastructureCheckFailure.UNREADABLE_FILE);
         }
         if (why.kind().equals(FailureReason.Kind.DNS)) {
-            return node && !why.isForbidden() ? Optional.of(NonBackendCheckFault.UNRESOLVED_NAME) : Optional.empty();
+            return node && !why.isForbidden() ? Optional.of(InfrastructureCheckFailure.UNRESOLVED_NAME) : Optional.empty();
         }
         return switch (why.kind().equals(FailureReason.Kind.TLS) ? why.detail() : "") {
-            case "untrusted" -> Optional.of(NonBackendCheckFault.UNTRUSTED_CERTIFICATE);
-            case "expired", "expires_soon", "not_yet_valid" -> Optional.of(NonBackendCheckFault.OUTDATED_CERTIFICATE);
-            case "name_mismatch" -> Optional.of(NonBackendCheckFault.OTHER_NAME_IN_CERTIFICATE);
+            case "untrusted" -> Optional.of(InfrastructureCheckFailure.UNTRUSTED_CERTIFICATE);
+            case "expired", "expires_soon", "not_yet_valid" -> Optional.of(InfrastructureCheckFailure.OUTDATED_CERTIFICATE);
+            case "name_mismatch" -> Optional.of(InfrastructureCheckFailure.OTHER_NAME_IN_CERTIFICATE);
             default -> Optional.empty();
         };
     }
 
     /** Returns the fault of a Traefik that explains why a check through it has timed out; empty if it does not. */
-    public static Optional<NonBackendCheckFault> ofEdge(FailureReason why, TraefikProbeRateLimiter edge) {
+    public static Optional<InfrastructureCheckFailure> ofEdge(FailureReason why, TraefikProbeRateLimiter edge) {
         boolean inHandshake =
                 why.kind().equals(FailureReason.Kind.TLS) && why.detail().equals("timeout");
         if (!inHandshake && !why.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT)) {
@@ -45,11 +45,11 @@ public final class CheckFailureClassifier {
         }
         RecentTraefikLatency speed = edge.speed();
         if (speed != RecentTraefikLatency.STALLED && edge.answersLate()) {
-            return Optional.of(NonBackendCheckFault.SLOW_TRAEFIK);
+            return Optional.of(InfrastructureCheckFailure.SLOW_TRAEFIK);
         }
         // No container takes part in a handshake.
         return inHandshake || speed == RecentTraefikLatency.STALLED
-                ? Optional.of(NonBackendCheckFault.STALLED_TRAEFIK)
+                ? Optional.of(InfrastructureCheckFailure.STALLED_TRAEFIK)
                 : Optional.empty();
     }
 }

@@ -14,17 +14,17 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
-/** One cause for all backends of a node that are down by the same {@link NonBackendCheckFault}. */
+/** One cause for all backends of a node that are down by the same {@link InfrastructureCheckFailure}. */
 final class CheckFailureGrouper {
 
-    private record Place(String node, NonBackendCheckFault fault) {}
+    private record Place(String node, InfrastructureCheckFailure fault) {}
 
     private record Victims(List<OfBackend> backends, Set<String> down) {}
 
     private CheckFailureGrouper() {}
 
     static List<Cause> of(
-            VerdictInput facts, VerdictPhrases words, ServiceFaultDiagnoser judged, RequestPathFaultCauses names) {
+            VerdictInput facts, VerdictPhrases words, ServiceFaultDiagnoser judged, RequestPathDiagnostics names) {
         Map<Place, Victims> found = new LinkedHashMap<>();
         for (OfService service : facts.services()) {
             boolean down = judged.conditions().get(service.name()) == Condition.DOWN
@@ -50,7 +50,7 @@ final class CheckFailureGrouper {
                 .toList();
     }
 
-    static String subject(String node, NonBackendCheckFault fault) {
+    static String subject(String node, InfrastructureCheckFailure fault) {
         return node + "/" + fault.name().toLowerCase(Locale.ROOT);
     }
 

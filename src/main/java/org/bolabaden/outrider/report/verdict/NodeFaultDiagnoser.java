@@ -28,7 +28,7 @@ final class NodeFaultDiagnoser {
     private static final int FEW = 3;
 
     private final VerdictInput facts;
-    private final RequestPathFaultCauses names;
+    private final RequestPathDiagnostics names;
     private final VerdictPhrases words;
     private final ServiceFaultDiagnoser judged;
     private final Map<String, List<OfBackend>> backends = new HashMap<>();
@@ -40,7 +40,7 @@ final class NodeFaultDiagnoser {
     private final Map<String, Condition> conditions = new LinkedHashMap<>();
 
     NodeFaultDiagnoser(
-            VerdictInput facts, VerdictPhrases words, ServiceFaultDiagnoser judged, RequestPathFaultCauses names) {
+            VerdictInput facts, VerdictPhrases words, ServiceFaultDiagnoser judged, RequestPathDiagnostics names) {
         this.names = names;
         this.judged = judged;
         this.facts = facts;
@@ -125,7 +125,7 @@ final class NodeFaultDiagnoser {
             failed.add(node.name());
         }
         List<String> services = cut ? judged.withDependents(down.getOrDefault(node.name(), Set.of())) : List.of();
-        causes.add(BrokenPeerLinkCause.of(words, node, link, services));
+        causes.add(PeerLinkDiagnostics.of(words, node, link, services));
         if (node.contact() == Contact.SILENT) {
             causes.add(silent(node));
         }
@@ -193,19 +193,19 @@ final class NodeFaultDiagnoser {
     }
 
     private static boolean isDownBySlowness(OfBackend backend) {
-        return backend.hasCheckFault() && backend.fault().equals(Optional.of(NonBackendCheckFault.SLOW_TRAEFIK));
+        return backend.hasCheckFault() && backend.fault().equals(Optional.of(InfrastructureCheckFailure.SLOW_TRAEFIK));
     }
 
     /** Returns the cause for a slow Traefik that has taken no backend out. It has the key of the one that has. */
     private Cause slow(OfNode node) {
         return new Cause(
                 CauseKind.CHECK,
-                CheckFailureGrouper.subject(node.name(), NonBackendCheckFault.SLOW_TRAEFIK),
+                CheckFailureGrouper.subject(node.name(), InfrastructureCheckFailure.SLOW_TRAEFIK),
                 Condition.TROUBLE,
-                NonBackendCheckFault.SLOW_TRAEFIK.title(words.node(node.name())),
+                InfrastructureCheckFailure.SLOW_TRAEFIK.title(words.node(node.name())),
                 "its clients wait",
                 "it is repeatedly slow to answer new connections, so Outrider probes it less often",
-                NonBackendCheckFault.SLOW_TRAEFIK.next(),
+                InfrastructureCheckFailure.SLOW_TRAEFIK.next(),
                 facts.now(),
                 Cause.About.ofNode(node.name()),
                 List.of());

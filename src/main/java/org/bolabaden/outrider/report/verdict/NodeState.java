@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
-import org.bolabaden.outrider.plan.EffectiveBackends;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -31,17 +31,17 @@ public record NodeState(
         Instant now,
         Plan plan,
         Map<BackendId, BackendHealth> health,
-        EffectiveBackends proxies,
+        BackendsReceivingTraffic proxies,
         EventSilences planned,
         List<VerdictInput.OfNode> nodes,
         Optional<SuspectedPartition> isolation,
         Map<BackendId, Instant> downSince,
         List<Cause> failures,
-        LocalProxyEvidence edge,
-        DetectedFaultCauses findings) {
+        LocalProxyObservations edge,
+        DiagnosticFindings findings) {
 
-    /** Returns this state with other findings, such as {@link DetectedFaultCauses#NONE}. */
-    public NodeState with(DetectedFaultCauses others) {
+    /** Returns this state with other findings, such as {@link DiagnosticFindings#NONE}. */
+    public NodeState with(DiagnosticFindings others) {
         return new NodeState(now, plan, health, proxies, planned, nodes, isolation, downSince, failures, edge, others);
     }
 

@@ -37,7 +37,7 @@ final class OverallStatusEvaluator {
         this.facts = facts;
         this.names = names;
         this.words = new VerdictPhrases(facts);
-        RequestPathFaultCauses steps = new RequestPathFaultCauses(facts);
+        RequestPathDiagnostics steps = new RequestPathDiagnostics(facts);
         ServiceFaultDiagnoser services = new ServiceFaultDiagnoser(facts, words, steps);
         NodeFaultDiagnoser ofNodes = new NodeFaultDiagnoser(facts, words, services, steps);
         List<Cause> ofSteps = steps.causes(services);
@@ -52,7 +52,7 @@ final class OverallStatusEvaluator {
                 .forEach(cause -> cause.down().forEach(name -> checked.putIfAbsent(name, Condition.DOWN)));
         this.found = Stream.of(
                         ofNodes.causes(),
-                        NotReadyCauses.ofProxies(facts, words),
+                        StartupAndMaintenanceDiagnostics.ofProxies(facts, words),
                         ofSteps,
                         CheckFailureGrouper.of(facts, words, services, steps),
                         facts.noted().stream()
@@ -79,12 +79,12 @@ final class OverallStatusEvaluator {
                         .flatMap(name -> name.lacking().stream())
                         .toList(),
                 words);
-        Headline top = Headline.of(facts, words, causes, conditions, unverified);
+        StatusHeadline top = StatusHeadline.of(facts, words, causes, conditions, unverified);
         // The headline counts the names that are not ready or not verified by itself, so their causes come after it.
         List<Cause> all = Stream.concat(
                         Stream.concat(
                                         causes.stream(),
-                                        NotReadyCauses.ofServices(facts, words, conditions, causes).stream())
+                                        StartupAndMaintenanceDiagnostics.ofServices(facts, words, conditions, causes).stream())
                                 .sorted(WORST_FIRST),
                         unverified.notes(name -> conditions.get(name) != Condition.TROUBLE, facts.now()).stream())
                 .toList();
@@ -158,7 +158,7 @@ final class OverallStatusEvaluator {
 
     /** Adds what lies on the way to an outage that no finder explains. */
     private Cause withItsWay(Cause cause) {
-        RouteEvidence way = cause.kind() == CauseKind.SERVICE ? names.evidence().get(cause.subject()) : null;
+        RouteHealthObservation way = cause.kind() == CauseKind.SERVICE ? names.evidence().get(cause.subject()) : null;
         if (way == null
                 || way.passes().isEmpty()
                 || facts.names().stream().anyMatch(fault -> fault.services().contains(cause.subject()))) {

@@ -54,7 +54,7 @@ public record RedeployAlertGrace(Set<String> containers, Set<String> updating, S
             case NAME ->
                 facts.names().stream()
                         .filter(name ->
-                                RequestPathFaultCauses.subject(name.fault()).equals(cause.subject()))
+                                RequestPathDiagnostics.subject(name.fault()).equals(cause.subject()))
                         .allMatch(name -> isOfAContainer(name) && updating.containsAll(name.services()));
             default ->
                 OF_ONE_COPY.contains(cause.kind())

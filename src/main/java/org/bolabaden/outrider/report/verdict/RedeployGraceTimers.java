@@ -114,6 +114,6 @@ public record RedeployGraceTimers(Map<String, Update> running, Map<String, Insta
         return verdict.causes().stream()
                 .anyMatch(cause -> cause.kind() == CauseKind.UPDATING
                         && cause.subject().equals(name)
-                        && RouteEvidence.tellsOfOwnError(cause.why()));
+                        && RouteHealthObservation.tellsOfOwnError(cause.why()));
     }
 }

@@ -20,7 +20,7 @@ public final class RequestPathTracer {
     private static final String NOT_REACHED = "no request gets this far";
 
     private final NodeState state;
-    private final Optional<RouteEvidence> way;
+    private final Optional<RouteHealthObservation> way;
     private final String host;
     private final Optional<TracedRequestTarget> destination;
     private final List<VerdictInput.OfName> faults;
@@ -87,10 +87,10 @@ public final class RequestPathTracer {
 
     /** Returns the command that shows the text of the bad answer that this node's own request has got. */
     public Optional<String> curl() {
-        return way.map(RouteEvidence::curl).filter(command -> !command.isEmpty());
+        return way.map(RouteHealthObservation::curl).filter(command -> !command.isEmpty());
     }
 
-    private Optional<RouteEvidence> failedVisit() {
+    private Optional<RouteHealthObservation> failedVisit() {
         return way.filter(seen -> verdict.causes().stream()
                 .anyMatch(cause -> (cause.kind() == CauseKind.VISIT || cause.kind() == CauseKind.FAILING)
                         && cause.subject().equals(seen.name())));
@@ -190,7 +190,7 @@ public final class RequestPathTracer {
         if (to.isPassed() || state.edge().routed().contains(to.service().name().value())) {
             return StepResult.passed(RequestPathStep.ROUTER, "Traefik on " + self + " takes the request");
         }
-        if (way.filter(seen -> seen.result().passes() || seen.result() == RouteEvidence.Result.ERRORS)
+        if (way.filter(seen -> seen.result().passes() || seen.result() == RouteHealthObservation.Result.ERRORS)
                 .isPresent()) {
             return StepResult.passed(RequestPathStep.ROUTER, "the proxy on " + self + " takes the request");
         }

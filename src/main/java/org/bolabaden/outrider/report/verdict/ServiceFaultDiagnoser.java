@@ -27,12 +27,12 @@ final class ServiceFaultDiagnoser {
 
     private final VerdictInput facts;
     private final VerdictPhrases words;
-    private final RequestPathFaultCauses names;
+    private final RequestPathDiagnostics names;
     private final Map<String, Condition> conditions = new LinkedHashMap<>();
     /** For each service, the services that depend on it and are down. */
     private final Map<String, List<String>> dependents = new HashMap<>();
 
-    ServiceFaultDiagnoser(VerdictInput facts, VerdictPhrases words, RequestPathFaultCauses names) {
+    ServiceFaultDiagnoser(VerdictInput facts, VerdictPhrases words, RequestPathDiagnostics names) {
         this.names = names;
         this.facts = facts;
         this.words = words;

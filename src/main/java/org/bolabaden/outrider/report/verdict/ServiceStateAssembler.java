@@ -14,7 +14,7 @@ import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.plan.EffectiveBackends;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 
@@ -33,15 +33,15 @@ record ServiceStateAssembler(NodeState state) {
     }
 
     /** Returns true if the plan has one server for all clients, and the proxy sends clients to another. */
-    static boolean servesBesidePrimary(ServicePlan service, EffectiveBackends proxies) {
+    static boolean servesBesidePrimary(ServicePlan service, BackendsReceivingTraffic proxies) {
         if (!service.exclusive() || service.servers().stream().noneMatch(ServerPlan::serving)) {
             return false;
         }
-        EffectiveBackends.Served served = proxies.served(service);
+        BackendsReceivingTraffic.Served served = proxies.served(service);
         return service.servers().stream().anyMatch(server -> served.serving(server) && !server.serving());
     }
 
-    private VerdictInput.OfService service(ServicePlan one, EffectiveBackends.Served served) {
+    private VerdictInput.OfService service(ServicePlan one, BackendsReceivingTraffic.Served served) {
         Service service = one.service();
         boolean site = service.section() == ServicesYamlSection.HTTP;
         Optional<String> deadProxy = state.self().deadProxies().containsKey(VerdictInput.HAPROXY)
@@ -56,7 +56,7 @@ record ServiceStateAssembler(NodeState state) {
                         .filter(server -> isExpected(server.backend())
                                 || (deadProxy.isPresent() ? server.serving() : served.serving(server)))
                         .map(server ->
-                                backend(server, deadProxy.isPresent() ? EffectiveBackends.Served.AS_PLANNED : served))
+                                backend(server, deadProxy.isPresent() ? BackendsReceivingTraffic.Served.AS_PLANNED : served))
                         .toList(),
                 service.dependsOn().stream().map(ServiceName::value).toList(),
                 one.panic(),
@@ -91,12 +91,12 @@ record ServiceStateAssembler(NodeState state) {
                 passed.service().name().value(), false, backends, List.of(), Optional.empty(), deadProxy);
     }
 
-    private VerdictInput.OfBackend backend(ServerPlan server, EffectiveBackends.Served served) {
+    private VerdictInput.OfBackend backend(ServerPlan server, BackendsReceivingTraffic.Served served) {
         Backend backend = server.backend();
         BackendVerdict verdict = Objects.requireNonNullElseGet(
                         state.health().get(backend.id()), () -> BackendHealth.unverified(state.now()))
                 .verdict();
-        Optional<EffectiveBackends.Out> out = verdict.alive() ? served.out(server) : Optional.empty();
+        Optional<BackendsReceivingTraffic.Out> out = verdict.alive() ? served.out(server) : Optional.empty();
         Optional<FailureReason> failure = out.isEmpty() ? verdict.evidence().lastFailure() : Optional.empty();
         return new VerdictInput.OfBackend(
                 backend.id().endpoint().toString(),
@@ -106,7 +106,7 @@ record ServiceStateAssembler(NodeState state) {
                 failure.filter(why -> NO_HOST.contains(why.kind())).isPresent(),
                 state.planned().reason(backend).isPresent() || backend.isPaused(),
                 out.isPresent() ? state.now() : state.downSince().getOrDefault(backend.id(), verdict.since()),
-                out.map(EffectiveBackends.Out::reason).orElse(verdict.up() ? server.reason() : verdict.reason()),
+                out.map(BackendsReceivingTraffic.Out::reason).orElse(verdict.up() ? server.reason() : verdict.reason()),
                 failure.map(_ -> state.findings().checks().get(backend.id())));
     }
 }

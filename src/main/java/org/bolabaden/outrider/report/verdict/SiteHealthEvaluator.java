@@ -13,26 +13,26 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.names.RequestedHostPort;
+import org.bolabaden.outrider.fleet.routing.names.RequestedHostOrPort;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation.Result;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 
 /** Weighs the evidence for every service and every row of the name table. A name of which nothing was seen does not pass. Pure. */
 final class SiteHealthEvaluator {
 
-    private static final Comparator<RouteEvidence> WORST_FIRST = Comparator.comparing(RouteEvidence::result);
+    private static final Comparator<RouteHealthObservation> WORST_FIRST = Comparator.comparing(RouteHealthObservation::result);
 
     private final NodeState state;
-    private final Map<String, RouteEvidence> byName = new LinkedHashMap<>();
+    private final Map<String, RouteHealthObservation> byName = new LinkedHashMap<>();
 
     SiteHealthEvaluator(NodeState state, List<VerdictInput.OfService> services) {
         this.state = state;
-        Map<String, List<RouteEvidence>> ways =
-                state.edge().ways().stream().collect(Collectors.groupingBy(RouteEvidence::name));
+        Map<String, List<RouteHealthObservation>> ways =
+                state.edge().ways().stream().collect(Collectors.groupingBy(RouteHealthObservation::name));
         for (VerdictInput.OfService service : services) {
-            RouteEvidence own = weigh(service.name(), ways.getOrDefault(service.name(), List.of()));
+            RouteHealthObservation own = weigh(service.name(), ways.getOrDefault(service.name(), List.of()));
             byName.put(
                     service.name(), besideTwins(service, ofOwners(service, own).orElse(own)));
         }
@@ -46,30 +46,30 @@ final class SiteHealthEvaluator {
     }
 
     /** Returns the deciding evidence for each service, and for each wanted host that has become none. */
-    Map<String, RouteEvidence> all() {
+    Map<String, RouteHealthObservation> all() {
         return byName;
     }
 
     /** A failure on any way counts. Otherwise each host needs one proxy that was seen to serve it. */
-    private static RouteEvidence weigh(String name, List<RouteEvidence> ways) {
+    private static RouteHealthObservation weigh(String name, List<RouteHealthObservation> ways) {
         if (ways.size() < 2) {
             return ways.isEmpty()
-                    ? RouteEvidence.of(name, "", Result.PENDING, "no request has been answered yet")
+                    ? RouteHealthObservation.of(name, "", Result.PENDING, "no request has been answered yet")
                     : ways.getFirst();
         }
-        RouteEvidence worst = Collections.min(ways, WORST_FIRST);
+        RouteHealthObservation worst = Collections.min(ways, WORST_FIRST);
         if (worst.result().fails()) {
             return worst.result() == Result.FAILED && ways.stream().anyMatch(way -> way.result() == Result.ANSWERED)
                     ? worst.with(Result.PARTLY_FAILED, worst.step(), worst.seen(), worst.next())
                     : worst;
         }
-        Map<String, RouteEvidence> best = new LinkedHashMap<>();
+        Map<String, RouteHealthObservation> best = new LinkedHashMap<>();
         ways.forEach(way -> best.merge(way.host(), way, BinaryOperator.maxBy(WORST_FIRST)));
         return Collections.min(best.values(), WORST_FIRST);
     }
 
     /** The container's node sees more of the way than this one, so its words come first. */
-    private Optional<RouteEvidence> ofOwners(VerdictInput.OfService service, RouteEvidence own) {
+    private Optional<RouteHealthObservation> ofOwners(VerdictInput.OfService service, RouteHealthObservation own) {
         if (state.edge().ofOwners().isEmpty()) {
             return Optional.empty();
         }
@@ -86,7 +86,7 @@ final class SiteHealthEvaluator {
                         : Result.FAILED;
         return failing.stream()
                 .findFirst()
-                .map(first -> new RouteEvidence(
+                .map(first -> new RouteHealthObservation(
                         service.name(),
                         own.host(),
                         result,
@@ -99,7 +99,7 @@ final class SiteHealthEvaluator {
     }
 
     /** A copy that fails is no outage while another stands by, to which the first visitors' failures will send the rest. */
-    private RouteEvidence besideTwins(VerdictInput.OfService service, RouteEvidence seen) {
+    private RouteHealthObservation besideTwins(VerdictInput.OfService service, RouteHealthObservation seen) {
         if (seen.result() != Result.FAILED
                 || seen.step() != RequestPathStep.CONTAINER
                 || seen.metByVisitors()
@@ -123,7 +123,7 @@ final class SiteHealthEvaluator {
                 && !plan.service().copies().takesTurns();
     }
 
-    private static RouteEvidence unplanned(RouteEvidence own) {
+    private static RouteHealthObservation unplanned(RouteHealthObservation own) {
         return own.result().passes()
                 ? own.with(
                         Result.PENDING,
@@ -134,9 +134,9 @@ final class SiteHealthEvaluator {
     }
 
     /** The rows of services.yaml and of ports always become services. A name under {@code tls.domains} asks only for a certificate. */
-    private Stream<RequestedHostPort> rowsWithoutService() {
-        List<RequestedHostPort> rows = PlannedRouting.of(state.plan()).names().rows().stream()
-                .filter(row -> row.node().isPresent() && row.source() != RequestedHostPort.Source.TLS_DOMAINS)
+    private Stream<RequestedHostOrPort> rowsWithoutService() {
+        List<RequestedHostOrPort> rows = PlannedRouting.of(state.plan()).names().rows().stream()
+                .filter(row -> row.node().isPresent() && row.source() != RequestedHostOrPort.Source.TLS_DOMAINS)
                 .filter(row -> !row.host().isEmpty() && !byName.containsKey(row.host()))
                 .toList();
         Set<String> served = rows.isEmpty()
@@ -146,7 +146,7 @@ final class SiteHealthEvaluator {
     }
 
     /** Returns nothing for a name that this node need not serve: its node is drained, or keeps it at home. */
-    private Optional<RouteEvidence> ofRow(RequestedHostPort row, List<RouteEvidence> ways) {
+    private Optional<RouteHealthObservation> ofRow(RequestedHostOrPort row, List<RouteHealthObservation> ways) {
         NodeName node = row.node().orElseThrow();
         if (state.planned().reason(node).isPresent()
                 || (ways.isEmpty() && row.refusal().isPresent())) {
@@ -155,7 +155,7 @@ final class SiteHealthEvaluator {
         if (!ways.isEmpty() || node.value().equals(state.self().name())) {
             return Optional.of(weigh(row.host(), ways));
         }
-        return Optional.of(new RouteEvidence(
+        return Optional.of(new RouteHealthObservation(
                 row.host(),
                 row.host(),
                 Result.UNVERIFIED,

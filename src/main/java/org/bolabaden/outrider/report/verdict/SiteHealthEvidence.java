@@ -13,7 +13,7 @@ import java.util.Set;
  * @param containers the services that come from containers' labels
  */
 record SiteHealthEvidence(
-        Map<String, RouteEvidence> evidence,
+        Map<String, RouteHealthObservation> evidence,
         Set<String> contradicted,
         Set<String> updating,
         Set<String> drained,

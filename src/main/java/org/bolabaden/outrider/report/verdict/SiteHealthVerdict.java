@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.cause.Condition;
  * @param excused whether its outage is the owner's own doing, so that no cause may call it down
  * @param lacking the evidence of a name that seems served, and was not seen to be
  */
-record SiteHealthVerdict(Condition condition, Optional<Cause> cause, boolean excused, Optional<RouteEvidence> lacking) {
+record SiteHealthVerdict(Condition condition, Optional<Cause> cause, boolean excused, Optional<RouteHealthObservation> lacking) {
     // An update explains these. It does not explain a dead proxy or a bad certificate.
     private static final Set<CauseKind> OF_AN_UPDATE = Set.of(
             CauseKind.GONE, CauseKind.SERVICE, CauseKind.NODE, CauseKind.NAME, CauseKind.VISIT, CauseKind.FAILING);
@@ -32,7 +32,7 @@ record SiteHealthVerdict(Condition condition, Optional<Cause> cause, boolean exc
         List<Cause> outages =
                 found.stream().filter(cause -> cause.down().contains(name)).toList();
         boolean seemsServed = outages.isEmpty() && (checked == Condition.WELL || checked == Condition.TROUBLE);
-        Optional<RouteEvidence> way =
+        Optional<RouteHealthObservation> way =
                 Optional.ofNullable(facts.evidence().get(name)).filter(_ -> seemsServed);
         Optional<Cause> seen = way.flatMap(evidence -> failure(evidence, now));
         List<Cause> failures = Stream.concat(outages.stream(), seen.stream()).toList();
@@ -51,7 +51,7 @@ record SiteHealthVerdict(Condition condition, Optional<Cause> cause, boolean exc
                     false,
                     Optional.empty());
         }
-        Optional<RouteEvidence> lacking =
+        Optional<RouteHealthObservation> lacking =
                 way.filter(evidence -> !evidence.result().passes());
         boolean trouble = checked == Condition.TROUBLE
                 || !found.isEmpty()
@@ -64,7 +64,7 @@ record SiteHealthVerdict(Condition condition, Optional<Cause> cause, boolean exc
         return new SiteHealthVerdict(Condition.PLANNED, cause, true, Optional.empty());
     }
 
-    private static Optional<Cause> failure(RouteEvidence way, Instant now) {
+    private static Optional<Cause> failure(RouteHealthObservation way, Instant now) {
         String name = way.name();
         return switch (way.result()) {
             case FAILED ->

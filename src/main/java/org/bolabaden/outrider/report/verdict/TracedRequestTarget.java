@@ -13,7 +13,7 @@ import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.plan.EffectiveBackends;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
@@ -28,7 +28,7 @@ public record TracedRequestTarget(
 
     /** Chooses the backend that serves, or else the first that is known to be down, or else the first. */
     public static TracedRequestTarget of(ServicePlan plan, NodeState node) {
-        EffectiveBackends.Served served = node.proxies().served(plan);
+        BackendsReceivingTraffic.Served served = node.proxies().served(plan);
         Function<ServerPlan, Optional<BackendVerdict>> verdict = server ->
                 Optional.ofNullable(node.health().get(server.backend().id())).map(BackendHealth::verdict);
         Predicate<ServerPlan> down = server -> verdict.apply(server)
@@ -74,7 +74,7 @@ public record TracedRequestTarget(
     /** Returns the step at which the backend's checks fail. */
     RequestPathStep failing() {
         if (failure.flatMap(why -> CheckFailureClassifier.of(why, true))
-                        .filter(NonBackendCheckFault::isOfCertificate)
+                        .filter(InfrastructureCheckFailure::isOfCertificate)
                         .isPresent()
                 && isRouted()) {
             return RequestPathStep.CERTIFICATE;

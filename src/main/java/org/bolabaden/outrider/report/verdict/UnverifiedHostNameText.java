@@ -6,25 +6,25 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation.Result;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /** Words the names that lack the evidence to be called well. That is no alarm. Pure. */
-record UnverifiedHostNameText(List<RouteEvidence> lacking, VerdictPhrases words) {
+record UnverifiedHostNameText(List<RouteHealthObservation> lacking, VerdictPhrases words) {
     private static final int MAX_NAMED = 3;
     private static final int MAX_NOTES = 5;
 
     List<String> names() {
-        return lacking.stream().map(RouteEvidence::name).toList();
+        return lacking.stream().map(RouteHealthObservation::name).toList();
     }
 
     /** Returns the names whose answer is awaited. */
     Set<String> pending() {
         return lacking.stream()
                 .filter(way -> way.result() == Result.PENDING)
-                .map(RouteEvidence::name)
+                .map(RouteHealthObservation::name)
                 .collect(Collectors.toSet());
     }
 
@@ -40,7 +40,7 @@ record UnverifiedHostNameText(List<RouteEvidence> lacking, VerdictPhrases words)
     List<Cause> notes(Predicate<String> withoutFault, Instant now) {
         return lacking.stream()
                 .filter(way -> way.result() == Result.UNVERIFIED && withoutFault.test(way.name()))
-                .collect(Collectors.groupingBy(RouteEvidence::account, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(RouteHealthObservation::account, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .limit(MAX_NOTES)
@@ -48,9 +48,9 @@ record UnverifiedHostNameText(List<RouteEvidence> lacking, VerdictPhrases words)
                 .toList();
     }
 
-    private Cause note(List<RouteEvidence> alike, Instant now) {
-        RouteEvidence first = alike.getFirst();
-        List<String> names = alike.stream().map(RouteEvidence::name).toList();
+    private Cause note(List<RouteHealthObservation> alike, Instant now) {
+        RouteHealthObservation first = alike.getFirst();
+        List<String> names = alike.stream().map(RouteHealthObservation::name).toList();
         String named = names.size() == 1 || names.size() > MAX_NAMED ? "" : String.join(", ", names);
         return new Cause(
                 CauseKind.UNVERIFIED,

@@ -131,9 +131,9 @@ public record VerdictInput(
             boolean planned,
             Instant since,
             String why,
-            Optional<NonBackendCheckFault> fault) {
+            Optional<InfrastructureCheckFailure> fault) {
 
-        /** Creates the facts of a backend whose checks have no {@link NonBackendCheckFault}. */
+        /** Creates the facts of a backend whose checks have no {@link InfrastructureCheckFailure}. */
         public OfBackend(
                 String name,
                 String node,

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.plan.EffectiveBackends;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -29,7 +29,7 @@ final class VerdictInputBuilder {
     VerdictInput facts() {
         List<Cause> noted = Stream.concat(state.failures().stream(), state.findings().causes().stream())
                 .filter(cause -> !isAvertedByHaproxy(cause))
-                .filter(cause -> !DuplicateSentinelFaults.includes(cause, services, state.now()))
+                .filter(cause -> !SentinelFaultDeduplicator.includes(cause, services, state.now()))
                 .map(this::withLostWrites)
                 .toList();
         return new VerdictInput(
@@ -93,9 +93,9 @@ final class VerdictInputBuilder {
         if (service == null) {
             return false;
         }
-        Collection<EffectiveBackends.Server> servers =
+        Collection<BackendsReceivingTraffic.Server> servers =
                 state.proxies().served(service).servers().values();
-        return servers.stream().filter(EffectiveBackends.Server::serving).count() == 1
+        return servers.stream().filter(BackendsReceivingTraffic.Server::serving).count() == 1
                 && servers.stream()
                         .flatMap(server -> server.out().stream())
                         .anyMatch(out -> out.state().equals("down"));

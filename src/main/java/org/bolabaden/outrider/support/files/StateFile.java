@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.support.json.JsonRecord;
-import org.bolabaden.outrider.support.json.JsonRecords;
+import org.bolabaden.outrider.support.json.JsonRecordCodec;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
@@ -60,7 +60,7 @@ public final class StateFile<T extends JsonRecord> {
      */
     public <V> Optional<V> read(Path file, Function<T, V> meaning) throws IOException {
         try {
-            return Optional.of(meaning.apply(JsonRecords.read(parse(file), type)));
+            return Optional.of(meaning.apply(JsonRecordCodec.read(parse(file), type)));
         } catch (NoSuchFileException none) {
             return Optional.empty();
         } catch (IllegalArgumentException | DateTimeException invalid) {
@@ -86,7 +86,7 @@ public final class StateFile<T extends JsonRecord> {
      * @throws IOException if writing fails; the old file then stays
      */
     public void write(Path file, T content) throws IOException {
-        AtomicFile.keep(file, JsonRecords.bytes(content, indented));
+        AtomicFile.keep(file, JsonRecordCodec.bytes(content, indented));
     }
 
     private static JsonNode parse(Path file) throws IOException {

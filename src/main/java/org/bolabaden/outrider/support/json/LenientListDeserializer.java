@@ -41,7 +41,7 @@ final class LenientListDeserializer extends SimpleDeserializers {
         public List<?> deserialize(JsonParser parser, DeserializationContext context) throws IOException {
             JsonNode list = context.readTree(parser);
             return list.valueStream()
-                    .flatMap(one -> JsonRecords.readIfValid(one, entry).stream())
+                    .flatMap(one -> JsonRecordCodec.readIfValid(one, entry).stream())
                     .toList();
         }
 

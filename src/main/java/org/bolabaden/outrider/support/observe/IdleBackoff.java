@@ -15,7 +15,7 @@ final class IdleBackoff {
 
     private IdleBackoff() {}
 
-    /** Returns whole seconds, which keep the worker in the {@link AlignedTicks}. */
+    /** Returns whole seconds, which keep the worker in the {@link TimerCoalescer}. */
     static Duration after(Duration unchanged) {
         return Duration.ofSeconds(Math.clamp(unchanged.toSeconds() / SHARE - 1, 0, LONGEST.toSeconds()));
     }

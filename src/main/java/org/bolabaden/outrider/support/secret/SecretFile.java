@@ -100,8 +100,8 @@ public final class SecretFile {
     /** Returns whether every user of this machine can read the file, given its mode and the directories above it. */
     public static boolean isExposed(Path file) {
         try {
-            return Permissions.of(file).filter(Permissions::isReadByOthers).isPresent()
-                    && Permissions.above(file.toRealPath()).stream().allMatch(Permissions::isPassedByOthers);
+            return FileOwnerAndMode.of(file).filter(FileOwnerAndMode::isReadByOthers).isPresent()
+                    && FileOwnerAndMode.above(file.toRealPath()).stream().allMatch(FileOwnerAndMode::isPassedByOthers);
         } catch (IOException notThere) {
             return false;
         }

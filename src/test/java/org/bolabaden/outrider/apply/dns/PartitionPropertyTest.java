@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.health.drain.LocalDrains;
-import org.bolabaden.outrider.health.verdicts.BackendStatusSummary;
+import org.bolabaden.outrider.health.verdicts.AllBackendsHealthSummary;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -157,7 +157,7 @@ class PartitionPropertyTest {
                     Registry.EMPTY,
                     Instant.EPOCH,
                     Optional.empty(),
-                    new BackendStatusSummary(0, Map.of()),
+                    new AllBackendsHealthSummary(0, Map.of()),
                     LocalDrains.NONE,
                     Map.of(),
                     peers.getOrDefault(member, Peers.NONE));

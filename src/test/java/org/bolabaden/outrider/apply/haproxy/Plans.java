@@ -23,13 +23,13 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.health.weights.ReducedWeight;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.ServerApplyOptions;
-import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.bolabaden.outrider.plan.ServerPlans;
-import org.bolabaden.outrider.plan.ServerRule;
+import org.bolabaden.outrider.plan.ServerStateRule;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -83,9 +83,9 @@ public final class Plans {
                         new Weight(percent),
                         Role.ACTIVE,
                         Optional.empty(),
-                        ServerRule.WEIGHTS,
+                        ServerStateRule.WEIGHTS,
                         "test",
-                        ServerApplyOptions.PLAIN,
+                        ServerStateChangeOptions.PLAIN,
                         Optional.of(new ReducedWeight(new Percent(percent), "slow"))));
         return this;
     }
@@ -99,7 +99,7 @@ public final class Plans {
                         Role.ACTIVE,
                         Optional.empty(),
                         "test",
-                        ServerApplyOptions.of(Order.SERVE_AS_IF_UP)));
+                        ServerStateChangeOptions.of(Order.SERVE_AS_IF_UP)));
         return this;
     }
 
@@ -112,7 +112,7 @@ public final class Plans {
                         Role.ACTIVE,
                         Optional.empty(),
                         "test",
-                        new ServerApplyOptions(Order.AWAIT_CHECK, true, false, false)));
+                        new ServerStateChangeOptions(Order.AWAIT_CHECK, true, false, false)));
         return this;
     }
 

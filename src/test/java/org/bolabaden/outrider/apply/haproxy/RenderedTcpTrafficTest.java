@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
-import org.bolabaden.outrider.apply.haproxy.sync.ApplierListener;
+import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy;
-import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -98,14 +98,14 @@ class RenderedTcpTrafficTest {
                 """.formatted(tcpPort, web.local.port());
         String two = one.replace("]}", ", {host: 127.0.0.2, port: " + web.peer.port() + "}]}");
         AtomicInteger drifts = new AtomicInteger();
-        ApplierListener listener = new ApplierListener() {
+        ReconcileMetricsListener listener = new ReconcileMetricsListener() {
             @Override
             public void drift(int settings) {
                 drifts.addAndGet(settings);
             }
         };
         try (RenderedHaproxy haproxy = web.haproxy(version, one);
-                RuntimeApplier applier = DrivenHaproxy.applier(haproxy.runtime(), event -> {}, listener, found -> 0)) {
+                HaproxyPlanApplier applier = DrivenHaproxy.applier(haproxy.runtime(), event -> {}, listener, found -> 0)) {
             applier.start();
             applier.submit(haproxy.render(two));
             ServerRef added = new ServerRef("web", "127.0.0.2:" + web.peer.port());

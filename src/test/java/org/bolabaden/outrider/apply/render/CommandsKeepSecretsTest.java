@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
-import org.bolabaden.outrider.apply.render.check.MissingPrograms;
+import org.bolabaden.outrider.apply.render.check.MissingExecutableCheck;
 import org.bolabaden.outrider.apply.render.check.ValidateCommand;
 import org.bolabaden.outrider.apply.render.check.ValidateResult;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
@@ -80,7 +80,7 @@ class CommandsKeepSecretsTest {
         assertThat(outcome.toString())
                 .contains("reload-it …", "cannot be started")
                 .doesNotContain("swordfish");
-        assertThat(MissingPrograms.of(List.of(template), "/bin"))
+        assertThat(MissingExecutableCheck.of(List.of(template), "/bin"))
                 .singleElement()
                 .asString()
                 .contains("'reload-it …'")

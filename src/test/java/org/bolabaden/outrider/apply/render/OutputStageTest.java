@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
-import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
+import org.bolabaden.outrider.apply.traefik.TraefikSnapshotRouterPlanner;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -61,7 +61,7 @@ class OutputStageTest {
         settings = files.settings();
         registry = files.registry(settings);
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
-        LiveRouterPlanner traefik = LiveRouterPlanner.asked(settings);
+        TraefikSnapshotRouterPlanner traefik = TraefikSnapshotRouterPlanner.asked(settings);
         stage = new OutputStage(
                 ProxyConfigUpdaterFactory.outputs(
                         settings,

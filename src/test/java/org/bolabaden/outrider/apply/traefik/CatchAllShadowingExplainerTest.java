@@ -73,7 +73,7 @@ class CatchAllShadowingExplainerTest {
                                 Drains.NONE,
                                 Instant.EPOCH))
                 .plan();
-        LiveRouterPlanner traefik = LiveRouterPlanner.asked(node);
+        TraefikSnapshotRouterPlanner traefik = TraefikSnapshotRouterPlanner.asked(node);
         Template only = node.templates().getFirst();
         rendered = new Renderer()
                 .render(

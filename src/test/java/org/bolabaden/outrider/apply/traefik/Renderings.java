@@ -34,8 +34,8 @@ import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PoolOptions;
-import org.bolabaden.outrider.plan.ServerApplyOptions;
-import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlans;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -217,7 +217,7 @@ public final class Renderings {
                 ServerPlan.Role.ACTIVE,
                 Optional.empty(),
                 "a test says so",
-                new ServerApplyOptions(
+                new ServerStateChangeOptions(
                         !ready && held.test(backend) ? Order.RESERVE : Order.APPLY,
                         false,
                         passedOver.test(backend),

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
 
-/** Plans Outrider's routers as {@link LiveRouterPlanner} does, from snapshots that the simulation hands over. */
+/** Plans Outrider's routers as {@link TraefikSnapshotRouterPlanner} does, from snapshots that the simulation hands over. */
 public final class SimulatedTraefikBeside implements LocalTraefikModel {
 
     private UserTraefikConfiguration around = UserTraefikConfiguration.UNKNOWN;

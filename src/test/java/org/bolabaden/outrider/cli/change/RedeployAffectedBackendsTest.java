@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.client.Json;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.report.api.json.DiscoveredJson.Application;
+import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson.Application;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
 import org.bolabaden.outrider.report.api.json.ServiceJson.Service;
 import org.junit.jupiter.api.Test;

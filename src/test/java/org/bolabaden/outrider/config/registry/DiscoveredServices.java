@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.EntryPoints;
-import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
+import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 /** Builds a service that containers' labels gave to the Traefik of some nodes, with good defaults. */
 public final class DiscoveredServices {
     private final String host;
-    private EntryPoints entryPoints = EntryPoints.UNKNOWN;
+    private TraefikEntryPointNames entryPoints = TraefikEntryPointNames.UNKNOWN;
     private final List<Node> nodes = new ArrayList<>();
     private Optional<Path> ca = Optional.empty();
     private String rule;
@@ -38,7 +38,7 @@ public final class DiscoveredServices {
     private RouteForwardingPlan.HopKind hopKind = RouteForwardingPlan.HopKind.HEADERS;
     private List<String> allowed = List.of();
     private ReplicaMode copies = ReplicaMode.UNSAID;
-    private GuardMiddlewareKind guard = GuardMiddlewareKind.NONE;
+    private InterceptingMiddlewareKind guard = InterceptingMiddlewareKind.NONE;
     private BalanceAlgorithm balance = BalanceAlgorithm.ROUNDROBIN;
 
     private record Node(String name, boolean local, String edge) {}
@@ -97,7 +97,7 @@ public final class DiscoveredServices {
         return this;
     }
 
-    public DiscoveredServices guard(GuardMiddlewareKind other) {
+    public DiscoveredServices guard(InterceptingMiddlewareKind other) {
         guard = other;
         return this;
     }
@@ -159,7 +159,7 @@ public final class DiscoveredServices {
 
     /** This node's entry point for HTTPS has TLS settings. */
     public DiscoveredServices inheritingTls() {
-        entryPoints = new EntryPoints(Optional.of("websecure"), Optional.empty(), true, false);
+        entryPoints = new TraefikEntryPointNames(Optional.of("websecure"), Optional.empty(), true, false);
         return this;
     }
 

@@ -30,8 +30,8 @@ class BackendsByTraefikNodeTest {
         return times == 0 ? PASSED : failed(kind, times - 1).after(result(Optional.of(new FailureReason(kind))));
     }
 
-    private ProbeNeed advice(CheckStreak greetings, boolean promptTwin) {
-        return BackendsByTraefikNode.advice(greetings, ProbeNeed.WELL, budget, () -> promptTwin);
+    private ContainerProbeDecision advice(CheckStreak greetings, boolean promptTwin) {
+        return BackendsByTraefikNode.advice(greetings, ContainerProbeDecision.WELL, budget, () -> promptTwin);
     }
 
     @Test
@@ -47,22 +47,22 @@ class BackendsByTraefikNodeTest {
 
         assertThat(byEdge.seen(backend.address(), failed(Kind.CONNECT_TIMEOUT, 1)))
                 .containsExactly(twin);
-        assertThat(advice(failed(Kind.CONNECT_TIMEOUT, 1), true)).isEqualTo(ProbeNeed.ASK);
+        assertThat(advice(failed(Kind.CONNECT_TIMEOUT, 1), true)).isEqualTo(ContainerProbeDecision.ASK);
         assertThat(byEdge.seen(backend.address(), failed(Kind.RESPONSE_TIMEOUT, 1)))
                 .isEmpty();
-        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 1), true)).isEqualTo(ProbeNeed.WELL);
+        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 1), true)).isEqualTo(ContainerProbeDecision.WELL);
     }
 
     @Test
     void anEdgeThatHangsTakesItsContainersOutWithoutARequest() {
-        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 2), false)).isInstanceOf(ProbeNeed.Dead.class);
+        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 2), false)).isInstanceOf(ContainerProbeDecision.Dead.class);
     }
 
     @Test
     void anEdgeThatAnswersLateLosesOnlyTheContainersThatATwinServesSooner() {
         budget.answered(Duration.ofSeconds(1).toNanos());
 
-        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 5), false)).isEqualTo(ProbeNeed.WELL);
-        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 2), true)).isInstanceOf(ProbeNeed.Dead.class);
+        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 5), false)).isEqualTo(ContainerProbeDecision.WELL);
+        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 2), true)).isInstanceOf(ContainerProbeDecision.Dead.class);
     }
 }

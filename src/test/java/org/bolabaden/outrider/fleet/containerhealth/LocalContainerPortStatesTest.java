@@ -46,17 +46,17 @@ class LocalContainerPortStatesTest {
                 now, new ProbeResult.Timings(0, 1, 0, 0, 1), failure.map(FailureReason::new), Optional.empty(), status);
     }
 
-    private ProbeNeed opens(Endpoint port) {
+    private ContainerProbeDecision opens(Endpoint port) {
         own.seen(port, result(Optional.empty(), 0));
         return own.advice(name);
     }
 
-    private ProbeNeed fails(Kind kind) {
+    private ContainerProbeDecision fails(Kind kind) {
         own.seen(PORT, result(Optional.of(kind), 0));
         return own.advice(name);
     }
 
-    private ProbeNeed answers(int status) {
+    private ContainerProbeDecision answers(int status) {
         own.asking(name);
         own.answered(name, result(Optional.of(Kind.STATUS).filter(any -> status == 502), status));
         return own.advice(name);
@@ -67,14 +67,14 @@ class LocalContainerPortStatesTest {
         given(false, false, PORT);
         fails(Kind.CONNECT_TIMEOUT);
 
-        assertThat(fails(Kind.CONNECT_TIMEOUT)).isEqualTo(ProbeNeed.ASK);
+        assertThat(fails(Kind.CONNECT_TIMEOUT)).isEqualTo(ContainerProbeDecision.ASK);
     }
 
     @Test
     void aPortThatWasNeverReachedTakesNoContainerBehindALoginOut() {
         given(true, false, PORT);
 
-        assertThat(fails(Kind.UNREACHABLE)).isEqualTo(ProbeNeed.WELL);
+        assertThat(fails(Kind.UNREACHABLE)).isEqualTo(ContainerProbeDecision.WELL);
     }
 
     @Test
@@ -84,7 +84,7 @@ class LocalContainerPortStatesTest {
 
         own.seen(named, result(Optional.of(Kind.REFUSED), 0));
 
-        assertThat(own.advice(name)).isEqualTo(ProbeNeed.WELL);
+        assertThat(own.advice(name)).isEqualTo(ContainerProbeDecision.WELL);
     }
 
     @Test
@@ -92,8 +92,8 @@ class LocalContainerPortStatesTest {
         given(false, false, PORT);
         opens(PORT);
 
-        assertThat(fails(Kind.CONNECT_TIMEOUT)).isEqualTo(ProbeNeed.ASK);
-        assertThat(fails(Kind.CONNECT_TIMEOUT)).isInstanceOf(ProbeNeed.Dead.class);
+        assertThat(fails(Kind.CONNECT_TIMEOUT)).isEqualTo(ContainerProbeDecision.ASK);
+        assertThat(fails(Kind.CONNECT_TIMEOUT)).isInstanceOf(ContainerProbeDecision.Dead.class);
     }
 
     @Test
@@ -101,36 +101,36 @@ class LocalContainerPortStatesTest {
         given(true, false, PORT, REPLICA);
         opens(REPLICA);
 
-        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeNeed.WELL);
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ContainerProbeDecision.WELL);
     }
 
     @Test
     void aServiceWithoutAHealthyServerIsDeadWhateverItsLoginAnswers() {
         given(true, true);
 
-        assertThat(answers(401)).isEqualTo(new ProbeNeed.Dead(new FailureReason(Kind.STATUS, "503")));
+        assertThat(answers(401)).isEqualTo(new ContainerProbeDecision.Dead(new FailureReason(Kind.STATUS, "503")));
     }
 
     @Test
     void aWaitingPageShowsThatAContainerSleeps() {
         given(true, true, PORT);
-        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeNeed.ASK);
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ContainerProbeDecision.ASK);
 
         answers(200);
 
-        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeNeed.WELL);
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ContainerProbeDecision.WELL);
     }
 
     @Test
     void aContainerThatRedirectsSleepsOnceTwoRequestsHaveStartedIt() {
         given(true, true, PORT);
         for (int waking = 0; waking < 2; waking++) {
-            assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeNeed.ASK);
+            assertThat(fails(Kind.REFUSED)).isEqualTo(ContainerProbeDecision.ASK);
             answers(302);
             opens(PORT);
         }
 
-        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeNeed.WELL);
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ContainerProbeDecision.WELL);
     }
 
     @Test
@@ -139,8 +139,8 @@ class LocalContainerPortStatesTest {
         fails(Kind.REFUSED);
         answers(302);
 
-        assertThat(fails(Kind.REFUSED)).isInstanceOf(ProbeNeed.Dead.class);
-        assertThat(opens(PORT)).isEqualTo(ProbeNeed.WELL);
+        assertThat(fails(Kind.REFUSED)).isInstanceOf(ContainerProbeDecision.Dead.class);
+        assertThat(opens(PORT)).isEqualTo(ContainerProbeDecision.WELL);
     }
 
     @Test
@@ -149,10 +149,10 @@ class LocalContainerPortStatesTest {
         fails(Kind.REFUSED);
         answers(200);
 
-        assertThat(answers(502)).isEqualTo(ProbeNeed.ASK);
+        assertThat(answers(502)).isEqualTo(ContainerProbeDecision.ASK);
         answers(502);
 
-        assertThat(fails(Kind.REFUSED)).isInstanceOf(ProbeNeed.Dead.class);
+        assertThat(fails(Kind.REFUSED)).isInstanceOf(ContainerProbeDecision.Dead.class);
     }
 
     @Test
@@ -160,8 +160,8 @@ class LocalContainerPortStatesTest {
         checked = ServicesYamlSection.TCP;
         given(false, false, PORT);
 
-        assertThat(opens(PORT)).isEqualTo(ProbeNeed.WELL);
-        assertThat(fails(Kind.REFUSED)).isInstanceOf(ProbeNeed.Dead.class);
+        assertThat(opens(PORT)).isEqualTo(ContainerProbeDecision.WELL);
+        assertThat(fails(Kind.REFUSED)).isInstanceOf(ContainerProbeDecision.Dead.class);
     }
 
     @Test
@@ -170,6 +170,6 @@ class LocalContainerPortStatesTest {
         opens(PORT);
         answers(200);
 
-        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeNeed.WELL);
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ContainerProbeDecision.WELL);
     }
 }

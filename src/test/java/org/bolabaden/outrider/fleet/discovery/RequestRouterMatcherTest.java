@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -83,7 +83,7 @@ class RequestRouterMatcherTest {
         NodeRouteAdvertisement redirecting = new NodeRouteAdvertisement(
                 URI.create("https://10.8.0.1:443"),
                 Optional.of(URI.create("http://10.8.0.1")),
-                new EntryPoints(Optional.of("websecure"), Optional.of("web"), true, true),
+                new TraefikEntryPointNames(Optional.of("websecure"), Optional.of("web"), true, true),
                 List.of(Offers.route(SHOP)
                         .with(
                                 EntryPointScheme.HTTP,

@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
-import org.bolabaden.outrider.config.registry.DiscoveredHostSettings;
+import org.bolabaden.outrider.config.registry.DiscoveredHostnameSettings;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -59,8 +59,8 @@ public final class Claims {
     public static Registry registry(NodeName... listed) {
         Map<NodeName, Node> nodes = new LinkedHashMap<>();
         Stream.of(ALDER, BIRCH, CEDAR).forEach(node -> nodes.put(node, new Node(node, Optional.empty(), List.of())));
-        DiscoveredHostSettings shop =
-                new DiscoveredHostSettings(BalanceAlgorithm.ROUNDROBIN, Optional.empty(), List.of(), List.of(listed));
+        DiscoveredHostnameSettings shop =
+                new DiscoveredHostnameSettings(BalanceAlgorithm.ROUNDROBIN, Optional.empty(), List.of(), List.of(listed));
         DiscoveryRules rules =
                 new DiscoveryRules(List.of(), List.of(), DiscoveryRules.ALL.schedule(), Map.of(SHOP, shop));
         return new Registry("1", nodes, Map.of(), false, rules, NodeForwardingConfig.NONE);
@@ -99,7 +99,7 @@ public final class Claims {
     }
 
     Claims login() {
-        return guard(new Claim.Guard(List.of(), GuardMiddlewareKind.LOGIN, false));
+        return guard(new Claim.Guard(List.of(), InterceptingMiddlewareKind.LOGIN, false));
     }
 
     Claims copies(ReplicaMode other) {

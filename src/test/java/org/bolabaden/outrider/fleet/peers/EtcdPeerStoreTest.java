@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.bolabaden.outrider.blackbox.Pki;
-import org.bolabaden.outrider.config.registry.settings.SharedStoreSettings;
+import org.bolabaden.outrider.config.registry.settings.PeerStateStoreSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.probe.TestingCertificates;
 import org.bolabaden.outrider.support.process.FreePorts;
@@ -90,12 +90,12 @@ class EtcdPeerStoreTest {
 
     private EtcdPeerStore carrier(List<URI> endpoints, Optional<LoginCredentials> login, String node, Ears ears) {
         return carrier(
-                new SharedStoreSettings.Etcd(endpoints, login, Optional.empty(), Optional.empty(), "/outrider/"),
+                new PeerStateStoreSettings.Etcd(endpoints, login, Optional.empty(), Optional.empty(), "/outrider/"),
                 node,
                 ears);
     }
 
-    private EtcdPeerStore carrier(SharedStoreSettings.Etcd settings, String node, Ears ears) {
+    private EtcdPeerStore carrier(PeerStateStoreSettings.Etcd settings, String node, Ears ears) {
         EtcdPeerStore carrier = new EtcdPeerStore(vertx, settings, INTERVAL, new NodeName(node), ears);
         open.add(carrier);
         carrier.follow(Set.of(new NodeName("node1"), new NodeName("node2")));
@@ -250,7 +250,7 @@ class EtcdPeerStoreTest {
         Path certificate = Files.copy(named.certificate(), directory.resolve("own.pem"));
         Path key = Files.copy(named.key(), directory.resolve("own.key"));
         carrier(
-                new SharedStoreSettings.Etcd(
+                new PeerStateStoreSettings.Etcd(
                         List.of(url),
                         Optional.of(new LoginCredentials(
                                 Optional.of("root"), Files.writeString(directory.resolve("right"), "s3cret"))),
@@ -269,9 +269,9 @@ class EtcdPeerStoreTest {
         await().atMost(SOON).until(ears::reaches);
     }
 
-    private SharedStoreSettings.Etcd settings(
+    private PeerStateStoreSettings.Etcd settings(
             Path authority, Optional<HealthCheckTlsSettings.Credentials> credentials) {
-        return new SharedStoreSettings.Etcd(
+        return new PeerStateStoreSettings.Etcd(
                 List.of(url), Optional.empty(), Optional.of(authority), credentials, "/outrider/");
     }
 }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.settings.SharedStoreSettings;
+import org.bolabaden.outrider.config.registry.settings.PeerStateStoreSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.sentinel.RedisProcess;
 import org.bolabaden.outrider.health.sentinel.RedisSecurity;
@@ -54,9 +54,9 @@ class RedisPeerStoreTest {
         return redis;
     }
 
-    private SharedStoreSettings.Redis settings(String password, Optional<Path> ca) throws IOException {
+    private PeerStateStoreSettings.Redis settings(String password, Optional<Path> ca) throws IOException {
         Path file = Files.writeString(directory.resolve("password-" + password), password + "\n");
-        return new SharedStoreSettings.Redis(
+        return new PeerStateStoreSettings.Redis(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(new LoginCredentials(Optional.of("outrider"), file)),
@@ -66,7 +66,7 @@ class RedisPeerStoreTest {
                 "outrider:");
     }
 
-    private RedisPeerStore carrier(SharedStoreSettings.Redis settings, String node, Optional<Integer> port, Ears ears) {
+    private RedisPeerStore carrier(PeerStateStoreSettings.Redis settings, String node, Optional<Integer> port, Ears ears) {
         RedisPeerStore carrier = new RedisPeerStore(
                 vertx,
                 settings,
@@ -83,7 +83,7 @@ class RedisPeerStoreTest {
     void twoHearOfEachOtherOverTlsWithTheRightsThatAreDocumented() throws Exception {
         RedisSecurity security = RedisSecurity.none().withTls(directory);
         RedisProcess redis = redis(security);
-        SharedStoreSettings.Redis settings = settings("s3cret", security.tls().map(RedisSecurity.Tls::authority));
+        PeerStateStoreSettings.Redis settings = settings("s3cret", security.tls().map(RedisSecurity.Tls::authority));
         Ears first = new Ears();
         Ears second = new Ears();
         RedisPeerStore one = carrier(settings, "node1", Optional.of(redis.port()), first);
@@ -214,9 +214,9 @@ class RedisPeerStoreTest {
         assertThat(ears.faults().getFirst()).contains("not now");
     }
 
-    private SharedStoreSettings.Redis written(String keys) throws Exception {
+    private PeerStateStoreSettings.Redis written(String keys) throws Exception {
         Files.writeString(directory.resolve("watcher.yaml"), "peers: {via: redis, redis: {" + keys + "}}\n");
-        return (SharedStoreSettings.Redis) new ConfigurationDirectory(directory, Map.of())
+        return (PeerStateStoreSettings.Redis) new ConfigurationDirectory(directory, Map.of())
                 .settings()
                 .peers()
                 .store()

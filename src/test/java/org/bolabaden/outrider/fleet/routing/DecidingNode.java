@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.routes.HopSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
@@ -79,7 +79,7 @@ final class DecidingNode {
         this.name = name;
         this.directory = directory;
         this.files = new Configuration(read.settings(), read.registry(read.settings()), now);
-        this.memory = PreviousRoutingState.of(SavedRouting.NONE, files, HopSecret.random(), now);
+        this.memory = PreviousRoutingState.of(SavedRouting.NONE, files, NodeForwardingSecret.random(), now);
     }
 
     DecidingNode restarted(RoutingDecision last, Instant now) {
@@ -87,7 +87,7 @@ final class DecidingNode {
     }
 
     DecidingNode restarted(SavedRouting saved, Instant now) {
-        memory = PreviousRoutingState.of(saved, files, HopSecret.random(), now);
+        memory = PreviousRoutingState.of(saved, files, NodeForwardingSecret.random(), now);
         heard.clear();
         return this;
     }

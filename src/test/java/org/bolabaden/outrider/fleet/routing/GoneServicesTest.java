@@ -23,7 +23,7 @@ import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.fleet.gone.GoneServicesFile;
-import org.bolabaden.outrider.fleet.routing.names.RequestedHostPort;
+import org.bolabaden.outrider.fleet.routing.names.RequestedHostOrPort;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
@@ -175,7 +175,7 @@ class GoneServicesTest {
 
         List<String> askers() {
             return last.planned().names().rows().stream()
-                    .map(RequestedHostPort::description)
+                    .map(RequestedHostOrPort::description)
                     .distinct()
                     .toList();
         }

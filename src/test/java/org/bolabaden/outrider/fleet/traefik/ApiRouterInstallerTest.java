@@ -51,7 +51,7 @@ class ApiRouterInstallerTest {
             """;
     private static final String LOGIN = GUARDS.formatted("basicAuth: {users: ['me:$apr1$x$y']}");
 
-    private RoutedApiClient own = new RoutedApiClient(StartedFiles.WRITER, Duration.ofHours(1), Duration.ZERO);
+    private TraefikApiRouterClient own = new TraefikApiRouterClient(StartedFiles.WRITER, Duration.ofHours(1), Duration.ZERO);
 
     private static TraefikProcess.Builder traefik() {
         return TraefikProcess.traefik().entryPoint("websecure").oftenChanged();
@@ -141,7 +141,7 @@ class ApiRouterInstallerTest {
         try (ApiConnection connection = new ApiConnection(address, key, TrustAllManager.sockets())) {
             connection.fetch("/api/version");
             return 200;
-        } catch (TraefikHttp.StatusException refused) {
+        } catch (TraefikHttpClient.StatusException refused) {
             return refused.status();
         }
     }
@@ -216,7 +216,7 @@ class ApiRouterInstallerTest {
 
     @Test
     void anEntryPointThatIsNotAmongTheDefaultOnesIsFoundByItsUsualName() throws IOException {
-        own = new RoutedApiClient(StartedFiles.WRITER, Duration.ofSeconds(3), Duration.ZERO);
+        own = new TraefikApiRouterClient(StartedFiles.WRITER, Duration.ofSeconds(3), Duration.ZERO);
         try (TraefikProcess traefik =
                 traefik().options("web", "asDefault: true").start()) {
             assertThat(awaitApi(traefik, "websecure").version()).isPresent();
@@ -255,7 +255,7 @@ class ApiRouterInstallerTest {
 
     @Test
     void whileTraefikIsAbsentNoFileIsMade(@TempDir Path directory) throws IOException {
-        own = new RoutedApiClient(StartedFiles.WRITER, Duration.ZERO, Duration.ZERO);
+        own = new TraefikApiRouterClient(StartedFiles.WRITER, Duration.ZERO, Duration.ZERO);
         ApiAddresses nowhere = candidates(FreePorts.next());
 
         Path file = directory.resolve(ApiRouterFile.NAME);

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.apply.traefik.UserDefinedRouter;
 import org.bolabaden.outrider.apply.traefik.UserTraefikConfiguration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
+import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,7 +96,7 @@ class DynamicConfigFileReaderTest {
 
         UserDefinedRouter made = read().routers().getFirst();
 
-        assertThat(made.rule().reach("b.example.org")).isNotEqualTo(RuleCoverage.NOTHING);
+        assertThat(made.rule().reach("b.example.org")).isNotEqualTo(RuleHostCoverage.NOTHING);
         assertThat(read().guards(made.middlewares())).isTrue();
         assertThat(read(Optional.of(TraefikConfig.EMPTY)).routers())
                 .as("once Traefik itself tells")

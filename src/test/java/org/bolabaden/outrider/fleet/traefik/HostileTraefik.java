@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
-import org.bolabaden.outrider.apply.traefik.UserRouterFlattener;
+import org.bolabaden.outrider.apply.traefik.NestedRouterFlattener;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -91,7 +91,7 @@ public final class HostileTraefik {
     private static Reading planned(TraefikConfig config) {
         config.http().services().values().forEach(ConfigElement::unknownKeys);
         return Reading.of(
-                !UserRouterFlattener.of(config, NodeSettings.Traefik.DEFAULT).isEmpty()
+                !NestedRouterFlattener.of(config, NodeSettings.Traefik.DEFAULT).isEmpty()
                         && config.unreadableFiles().isEmpty());
     }
 

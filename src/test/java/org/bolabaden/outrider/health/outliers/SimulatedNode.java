@@ -11,7 +11,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -32,7 +32,7 @@ final class SimulatedNode {
     private final PoolWeightTracker pool = new PoolWeightTracker(Instant.EPOCH);
     private final int number;
     private final boolean byProxy;
-    private final EligibleBackends twins;
+    private final HealthyUndrainedBackends twins;
     private final PriorityQueue<Double> freeAt;
     private final Map<Set<BackendId>, RequestOutcomes> inTraefik = new HashMap<>();
     private final int[] open;
@@ -48,13 +48,13 @@ final class SimulatedNode {
         this.byProxy = byProxy;
         DiscoveredServices shop = DiscoveredServices.of(SHOP)
                 .by(byProxy ? RouteForwardingPlan.HopKind.PROXY : RouteForwardingPlan.HopKind.HEADERS)
-                .guard(asked ? GuardMiddlewareKind.NONE : GuardMiddlewareKind.LOGIN);
+                .guard(asked ? InterceptingMiddlewareKind.NONE : InterceptingMiddlewareKind.LOGIN);
         for (int node = 0; node < nodes; node++) {
             String edge = "https://10.8.0." + (node + 1);
             shop = node == number ? shop.here("node" + node, edge) : shop.at("node" + node, edge);
         }
         Service service = shop.build();
-        twins = new EligibleBackends(service, service.backends(), Set.of());
+        twins = new HealthyUndrainedBackends(service, service.backends(), Set.of());
         freeAt = new PriorityQueue<>(Collections.nCopies(workers, 0.0));
         open = new int[nodes];
     }

@@ -23,9 +23,9 @@ import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
-import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdateMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
-import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
+import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
@@ -63,7 +63,7 @@ final class FollowingStage implements AutoCloseable {
 
             @Override
             public void onNext(Message<?> message) {
-                stage.heard((PrimarySignalMessage) message.getPayload());
+                stage.heard((SentinelUpdateMessage) message.getPayload());
             }
 
             @Override
@@ -169,7 +169,7 @@ final class FollowingStage implements AutoCloseable {
                 .atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> connector.sentinels().stream()
-                                .filter(ConnectionStatus::up)
+                                .filter(RedisConnectionStatus::up)
                                 .count()
                         == fleet.sentinels().size());
     }

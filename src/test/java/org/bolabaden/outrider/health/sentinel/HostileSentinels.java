@@ -14,14 +14,14 @@ import org.bolabaden.outrider.fuzz.Reading;
 import org.bolabaden.outrider.fuzz.Target;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.health.sentinel.replies.AttachedReplicas;
-import org.bolabaden.outrider.health.sentinel.replies.MasterView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.ReplicaInfo;
 import org.bolabaden.outrider.health.sentinel.replies.ReplyParser;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEventParser;
-import org.bolabaden.outrider.health.sentinel.sessions.SentinelReadinessInfo;
+import org.bolabaden.outrider.health.sentinel.sessions.SentinelFailoverReadiness;
 
 /** What sentinels publish and answer, what Redis servers answer to ROLE and INFO, and what is remembered of both. */
 public final class HostileSentinels {
@@ -68,10 +68,10 @@ public final class HostileSentinels {
         int others = ReplyParser.others(several).size();
         boolean replication = ReplicaInfo.parse(text).isPresent()
                 || !AttachedReplicas.parse(text).addresses().isEmpty();
-        Optional<MasterView> master =
+        Optional<SentinelMasterReply> master =
                 ReplyParser.master(ReplyParser.pairs(words), words.subList(0, Math.min(2, words.size())));
         master.ifPresent(
-                view -> SentinelReadinessInfo.of(view, ReplyParser.pairs(words), Optional.of(several), several, false));
+                view -> SentinelFailoverReadiness.of(view, ReplyParser.pairs(words), Optional.of(several), several, false));
         return Reading.of(role.isPresent()
                 || tilt.isPresent()
                 || least.isPresent()

@@ -14,12 +14,12 @@ import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
-import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdateMessage;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
-import org.bolabaden.outrider.health.sentinel.replies.MasterView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
@@ -72,7 +72,7 @@ class PrimaryTrackerTest {
     }
 
     private void signal(SentinelUpdate signal) {
-        board.accept(new PrimarySignalMessage(SERVICE, signal))
+        board.accept(new SentinelUpdateMessage(SERVICE, signal))
                 .ifPresent(step -> seen.addAll(PrimaryEvents.seen(step)));
     }
 
@@ -81,7 +81,7 @@ class PrimaryTrackerTest {
                 now,
                 sentinel(sentinel),
                 PLACES.get(sentinel),
-                new MasterView(primary, new Epoch(epoch), Set.of()),
+                new SentinelMasterReply(primary, new Epoch(epoch), Set.of()),
                 Map.of()));
     }
 
@@ -341,7 +341,7 @@ class PrimaryTrackerTest {
     }
 
     private boolean matters(SentinelUpdate signal) {
-        return board.accept(new PrimarySignalMessage(SERVICE, signal))
+        return board.accept(new SentinelUpdateMessage(SERVICE, signal))
                 .orElseThrow()
                 .matters();
     }
@@ -371,7 +371,7 @@ class PrimaryTrackerTest {
         names(0, A, 1);
 
         boolean confirmed = matters(new SentinelUpdate.Viewed(
-                now, sentinel(1), PLACES.get(1), new MasterView(A, new Epoch(1), Set.of()), Map.of()));
+                now, sentinel(1), PLACES.get(1), new SentinelMasterReply(A, new Epoch(1), Set.of()), Map.of()));
 
         assertThat(confirmed).as("it is to be on the disk").isTrue();
     }
@@ -390,7 +390,7 @@ class PrimaryTrackerTest {
 
     @Test
     void whatIsNotFollowedIsNotTold() {
-        assertThat(board.accept(new PrimarySignalMessage(SERVICE, new SentinelUpdate.Ticked(now))))
+        assertThat(board.accept(new SentinelUpdateMessage(SERVICE, new SentinelUpdate.Ticked(now))))
                 .isEmpty();
     }
 }

@@ -20,7 +20,7 @@ import java.util.concurrent.Callable;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
-import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
+import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
@@ -288,7 +288,7 @@ class SentinelSessionsTest {
                 following.awaitEvent("sentinel_primary_unresolved");
 
                 await().during(Duration.ofSeconds(2))
-                        .until(() -> following.connector().sentinels().stream().allMatch(ConnectionStatus::up)
+                        .until(() -> following.connector().sentinels().stream().allMatch(RedisConnectionStatus::up)
                                 && following.told("sentinel_lost").isEmpty());
             }
         }
@@ -322,7 +322,7 @@ class SentinelSessionsTest {
             following.awaitOffered(old);
             await().atMost(FollowingStage.PATIENCE)
                     .until(() -> following.connector().sentinels().stream()
-                                    .filter(ConnectionStatus::up)
+                                    .filter(RedisConnectionStatus::up)
                                     .count()
                             == 3);
 
@@ -367,7 +367,7 @@ class SentinelSessionsTest {
                         .until(() -> !received.toString().contains("secret"));
                 assertThat(received.toString()).containsIgnoringCase("PING");
                 assertThat(following.connector().servers())
-                        .extracting(ConnectionStatus::address)
+                        .extracting(RedisConnectionStatus::address)
                         .containsExactlyInAnyOrderElementsOf(
                                 FollowingStage.listed(fleet.redis()).keySet());
                 assertThat(following.primary().offered()).isEmpty();

@@ -113,7 +113,7 @@ class BackendHealthTest {
         BackendHealth falling = after(fast, Kind.REFUSED, 1);
 
         assertThat(falling.latency()).as("still serving").isEqualTo(fast.latency());
-        assertThat(after(falling, Kind.REFUSED, 2).latency()).isEqualTo(Latency.UNKNOWN);
+        assertThat(after(falling, Kind.REFUSED, 2).latency()).isEqualTo(HealthCheckLatency.UNKNOWN);
     }
 
     @Test

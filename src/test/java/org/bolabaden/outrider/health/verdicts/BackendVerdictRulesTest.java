@@ -81,8 +81,8 @@ class BackendVerdictRulesTest {
 
         assertThat(up.reason()).isEqualTo("its first check passed");
         assertThat(down.reason()).isEqualTo("its first check failed: refused");
-        assertThat(up.rule()).isEqualTo(DecidingRule.FIRST_CHECK);
-        assertThat(down.rule()).isEqualTo(DecidingRule.FIRST_CHECK);
+        assertThat(up.rule()).isEqualTo(HealthVerdictReason.FIRST_CHECK);
+        assertThat(down.rule()).isEqualTo(HealthVerdictReason.FIRST_CHECK);
         assertThat(up.since()).isEqualTo(at(1));
         assertThat(down.since()).isEqualTo(at(1));
     }
@@ -107,7 +107,7 @@ class BackendVerdictRulesTest {
         BackendVerdict verdict = passed(health, 2, PLAIN).verdict();
 
         assertThat(verdict.reason()).isEqualTo("2 checks in a row passed");
-        assertThat(verdict.rule()).isEqualTo(DecidingRule.RISE);
+        assertThat(verdict.rule()).isEqualTo(HealthVerdictReason.RISE);
         assertThat(verdict.since()).isEqualTo(at(2));
         assertThat(verdict.evidence().lastFailure()).contains(new FailureReason(Kind.REFUSED));
     }
@@ -119,7 +119,7 @@ class BackendVerdictRulesTest {
         BackendVerdict verdict = passed(health, 2, PLAIN).verdict();
 
         assertThat(verdict.reason()).isEqualTo("it was serving when Outrider started, and a check has passed since");
-        assertThat(verdict.rule()).isEqualTo(DecidingRule.FIRST_CHECK);
+        assertThat(verdict.rule()).isEqualTo(HealthVerdictReason.FIRST_CHECK);
         assertThat(verdict.since()).isEqualTo(START);
     }
 
@@ -128,7 +128,7 @@ class BackendVerdictRulesTest {
         BackendVerdict verdict = fallenTwice().verdict();
 
         assertThat(verdict.status()).isEqualTo(Status.DOWN);
-        assertThat(verdict.rule()).isEqualTo(DecidingRule.FALL);
+        assertThat(verdict.rule()).isEqualTo(HealthVerdictReason.FALL);
         assertThat(verdict.evidence().penalty()).isEqualTo(3_000);
         assertThat(verdict.reason())
                 .isEqualTo("1 checks in a row failed, the last: refused; it is flapping (flap penalty 3000 of 4000),"
@@ -140,7 +140,7 @@ class BackendVerdictRulesTest {
         BackendVerdict verdict = passed(fallenTwice(), 0, DAMPED).verdict();
 
         assertThat(verdict.status()).isEqualTo(Status.HELD);
-        assertThat(verdict.rule()).isEqualTo(DecidingRule.FLAP);
+        assertThat(verdict.rule()).isEqualTo(HealthVerdictReason.FLAP);
         assertThat(verdict.evidence().heldDownSince()).contains(START);
         assertThat(verdict.reason())
                 .isEqualTo("its checks pass, but it is flapping (flap penalty 4000 of 4000): it returns to"
@@ -156,7 +156,7 @@ class BackendVerdictRulesTest {
         BackendVerdict verdict = passed(held, 127.5, DAMPED).verdict();
 
         assertThat(verdict.status()).isEqualTo(Status.UP);
-        assertThat(verdict.rule()).isEqualTo(DecidingRule.FLAP);
+        assertThat(verdict.rule()).isEqualTo(HealthVerdictReason.FLAP);
         assertThat(verdict.reason()).isEqualTo("it has stopped flapping and returns to service, after 128 s");
     }
 
@@ -186,7 +186,7 @@ class BackendVerdictRulesTest {
 
         assertThat(health.state()).isEqualTo(new State.Suspected());
         assertThat(health.verdict().since()).isEqualTo(at(0));
-        assertThat(health.verdict().rule()).isEqualTo(DecidingRule.ISOLATION);
+        assertThat(health.verdict().rule()).isEqualTo(HealthVerdictReason.ISOLATION);
         assertThat(health.verdict().reason())
                 .isEqualTo("2 checks in a row failed, the last: connect_timeout; but no other host has"
                         + " responded since, so this node may be isolated: the backend keeps its state");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class BusyBackendDetectorTest implements OnDemandChecks {
+class BusyBackendDetectorTest implements BusyBackendChecks {
     private static final Backend ONE = TestBackends.peer("shop", "node1", 80);
     private static final Backend TWO = TestBackends.peer("shop", "node2", 80);
 
@@ -35,7 +35,7 @@ class BusyBackendDetectorTest implements OnDemandChecks {
             () -> 0.5,
             _ -> {},
             new NobodyElsewhere(),
-            RelaxedIntervalPolicy.CLOSE,
+            ReducedCheckFrequencyPolicy.CLOSE,
             this);
 
     @Override
@@ -118,7 +118,7 @@ class BusyBackendDetectorTest implements OnDemandChecks {
         timesOutBesideAPromptPeer(2);
         patientCheck.complete(true);
         timesOutBesideAPromptPeer(1);
-        assertThat(verdict().rule()).isEqualTo(DecidingRule.BUSY);
+        assertThat(verdict().rule()).isEqualTo(HealthVerdictReason.BUSY);
 
         passes(ONE);
         assertThat(verdict().reason()).isEqualTo("its checks pass in time again");
@@ -165,7 +165,7 @@ class BusyBackendDetectorTest implements OnDemandChecks {
 
         passes(ONE);
 
-        assertThat(verdict()).returns(true, BackendVerdict::up).returns(DecidingRule.NEEDED, BackendVerdict::rule);
+        assertThat(verdict()).returns(true, BackendVerdict::up).returns(HealthVerdictReason.NEEDED, BackendVerdict::rule);
     }
 
     @ParameterizedTest

@@ -48,8 +48,8 @@ class FlapDampingSimulationTest {
                     random::nextDouble,
                     tally::count,
                     new NobodyElsewhere(),
-                    RelaxedIntervalPolicy.CLOSE,
-                    OnDemandChecks.NONE);
+                    ReducedCheckFrequencyPolicy.CLOSE,
+                    BusyBackendChecks.NONE);
             board.replace(List.of(backend));
         }
 

@@ -32,8 +32,8 @@ class HealthEventsTest {
             () -> 0.5,
             change -> events.of(change).ifPresent(told::add),
             new NobodyElsewhere(),
-            RelaxedIntervalPolicy.CLOSE,
-            OnDemandChecks.NONE);
+            ReducedCheckFrequencyPolicy.CLOSE,
+            BusyBackendChecks.NONE);
 
     HealthEventsTest() {
         board.replace(List.of(BACKEND));

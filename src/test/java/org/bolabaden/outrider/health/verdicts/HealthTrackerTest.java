@@ -44,7 +44,7 @@ class HealthTrackerTest {
             changes::add,
             new NobodyElsewhere(),
             (_, _) -> pace,
-            OnDemandChecks.NONE);
+            BusyBackendChecks.NONE);
 
     private static ProbeResult result(Optional<FailureReason> failure, String address) {
         InetSocketAddress where = new InetSocketAddress(
@@ -76,7 +76,7 @@ class HealthTrackerTest {
         assertThat(verdict.status()).isEqualTo(Status.DOWN);
         assertThat(verdict.reason()).isEqualTo("3 checks in a row failed, the last: refused");
         assertThat(verdict.since()).isEqualTo(NOW);
-        assertThat(verdict.rule()).isEqualTo(DecidingRule.FALL);
+        assertThat(verdict.rule()).isEqualTo(HealthVerdictReason.FALL);
         assertThat(verdict.evidence())
                 .isEqualTo(new Evidence(
                         3, Optional.of(new FailureReason(FailureReason.Kind.REFUSED)), 0, Optional.empty()));
@@ -87,13 +87,13 @@ class HealthTrackerTest {
         Registry registry = TestBackends.registry(TestBackends.service(BACKEND));
         board.replace(List.of(BACKEND));
         assertThat(board.summary(registry))
-                .isEqualTo(new BackendStatusSummary(1, Map.of(BACKEND.id(), Status.UNVERIFIED)));
+                .isEqualTo(new AllBackendsHealthSummary(1, Map.of(BACKEND.id(), Status.UNVERIFIED)));
 
         board.adopt(SERVING);
         assertThat(board.summary(registry).notUp()).isEmpty();
 
         passed();
-        BackendStatusSummary quiet = board.summary(registry);
+        AllBackendsHealthSummary quiet = board.summary(registry);
         passed();
         assertThat(board.summary(registry)).isSameAs(quiet);
 
@@ -104,7 +104,7 @@ class HealthTrackerTest {
 
         board.replace(List.of());
         assertThat(board.summary(registry).notUp()).isEqualTo(Map.of(BACKEND.id(), Status.UNVERIFIED));
-        assertThat(board.summary(Registry.EMPTY)).isEqualTo(new BackendStatusSummary(0, Map.of()));
+        assertThat(board.summary(Registry.EMPTY)).isEqualTo(new AllBackendsHealthSummary(0, Map.of()));
     }
 
     @Test

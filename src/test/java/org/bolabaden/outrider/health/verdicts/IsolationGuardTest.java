@@ -152,7 +152,7 @@ class IsolationGuardTest {
                         + " this node seems to be isolated; all remote backends keep their state");
         assertThat(network.board.verdicts().values()).allSatisfy(verdict -> {
             assertThat(verdict.up()).isTrue();
-            assertThat(verdict.rule()).isEqualTo(DecidingRule.ISOLATION);
+            assertThat(verdict.rule()).isEqualTo(HealthVerdictReason.ISOLATION);
             assertThat(verdict.evidence().checks()).isEqualTo(3);
             assertThat(verdict.reason()).contains("connect_timeout").contains("the backend keeps its state");
         });

@@ -45,8 +45,8 @@ class NeverPassedTest {
             () -> 0.5,
             changes::add,
             new NobodyElsewhere(),
-            RelaxedIntervalPolicy.CLOSE,
-            OnDemandChecks.NONE);
+            ReducedCheckFrequencyPolicy.CLOSE,
+            BusyBackendChecks.NONE);
 
     private static Backend asked(Backend backend, String path) {
         Check check = new Check.Http(
@@ -103,7 +103,7 @@ class NeverPassedTest {
         fails(ONE, Kind.STATUS, 20);
 
         assertThat(verdict(ONE).status()).isEqualTo(Status.UP);
-        assertThat(verdict(ONE).rule()).isEqualTo(DecidingRule.NEVER_PASSED);
+        assertThat(verdict(ONE).rule()).isEqualTo(HealthVerdictReason.NEVER_PASSED);
         assertThat(verdict(ONE).adopted()).isTrue();
         assertThat(verdict(ONE).reason())
                 .startsWith(

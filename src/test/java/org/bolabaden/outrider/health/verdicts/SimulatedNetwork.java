@@ -75,8 +75,8 @@ final class SimulatedNetwork implements ReachabilityCheck {
                 random::nextDouble,
                 this::changed,
                 this,
-                RelaxedIntervalPolicy.CLOSE,
-                OnDemandChecks.NONE);
+                ReducedCheckFrequencyPolicy.CLOSE,
+                BusyBackendChecks.NONE);
         board.replace(backends);
         backends.forEach(backend -> {
             Target target = new Target(backend);

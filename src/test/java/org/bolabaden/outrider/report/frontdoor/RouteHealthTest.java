@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
+import org.bolabaden.outrider.apply.haproxy.BackendEntryPointReporter;
 import org.bolabaden.outrider.health.outliers.SiteWideErrorRate;
 import org.bolabaden.outrider.report.frontdoor.ProxyRoute.Trait;
 import org.bolabaden.outrider.report.frontdoor.SiteProbeResult.Kind;
-import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation.Result;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,7 @@ class RouteHealthTest {
                     new Endpoint("172.17.0.9", 80), false, PAGE.host(), "/")
             .direct(true);
     private static final ProxyRoute OWN =
-            SHOP.endingAt(new ProbedApplication("shop@docker", List.of(AT_CONTAINER), List.of(), Optional.empty()));
+            SHOP.endingAt(new ApplicationProbeTargets("shop@docker", List.of(AT_CONTAINER), List.of(), Optional.empty()));
     private static final SiteProbeResult NO_DATABASE = answer(500, "no database");
     private static final SiteProbeResult LOGIN = answer(401, "");
     private static final Optional<SiteWideErrorRate> ALL_FAIL =
@@ -331,13 +331,13 @@ class RouteHealthTest {
         for (int turn = 1; turn <= 4; turn++) {
             record.visitors()
                     .carry(
-                            new HaproxyFrontends.Bytes(1 + turn * newSessions, turn * 20, sentBefore + turn * sends),
+                            new BackendEntryPointReporter.Bytes(1 + turn * newSessions, turn * 20, sentBefore + turn * sends),
                             now);
             run(3, taken);
         }
 
         assertThat(run(100, taken)).as(server).containsOnly(expected);
-        record.visitors().carry(new HaproxyFrontends.Bytes(9, 999, 999), now);
+        record.visitors().carry(new BackendEntryPointReporter.Bytes(9, 999, 999), now);
         assertThat(run(1, taken)).containsOnly(Result.ANSWERED);
         assertThat(record.isAtRest(now)).isTrue();
     }

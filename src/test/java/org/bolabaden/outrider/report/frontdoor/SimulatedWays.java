@@ -9,16 +9,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
+import org.bolabaden.outrider.apply.haproxy.BackendEntryPointReporter;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.plan.PlanUpdate;
+import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.verdict.RouteEvidence;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
 
 /** Gathers the evidence of a simulated node by the product's rules. It stands in for {@link RouteMonitor}'s clock, queue and sockets. */
 public final class SimulatedWays {
@@ -35,19 +35,19 @@ public final class SimulatedWays {
      * @param loaded all that Traefik routes by
      * @param answers true if the proxy serves that host and path, which are both empty for a port
      */
-    public List<RouteEvidence> watch(
-            PlanUpdate update, TraefikConfig labels, TraefikConfig loaded, BiPredicate<String, String> answers) {
+    public List<RouteHealthObservation> watch(
+            PlanToApply update, TraefikConfig labels, TraefikConfig loaded, BiPredicate<String, String> answers) {
         List<ProxyRoute> ways = ProxyRoutes.of(update, Optional.of(traefik(update, labels, loaded)), haproxy(update));
         records.keySet().retainAll(ways.stream().map(ProxyRoute::key).toList());
         ways.forEach(way -> records.computeIfAbsent(way.key(), _ -> new RouteHealth(way, now))
                 .follow(way, now));
-        List<RouteEvidence> evidence =
+        List<RouteHealthObservation> evidence =
                 records.values().stream().map(record -> watch(record, answers)).toList();
         now = now.plusSeconds(SECONDS_TO_NOTICE);
         return evidence;
     }
 
-    private RouteEvidence watch(RouteHealth record, BiPredicate<String, String> answers) {
+    private RouteHealthObservation watch(RouteHealth record, BiPredicate<String, String> answers) {
         ProxyRoute way = record.way();
         boolean served = way.is(ProxyRoute.Trait.DIRECT)
                 || way.visit()
@@ -78,7 +78,7 @@ public final class SimulatedWays {
                 : SiteProbeResult.of(visit, served ? 200 : 503, _ -> Optional.empty(), "");
     }
 
-    private static TraefikRouteFinder traefik(PlanUpdate update, TraefikConfig labels, TraefikConfig loaded) {
+    private static TraefikRouteFinder traefik(PlanToApply update, TraefikConfig labels, TraefikConfig loaded) {
         RouterTable table = new RouterTable(loaded.http().routers().values(), labels);
         Map<ServedHostName, RouterTable.Fate> fates = new HashMap<>();
         ServedHostName.of(update.plan(), update.running().settings().traefik())
@@ -95,7 +95,7 @@ public final class SimulatedWays {
                 List.of());
     }
 
-    private static Optional<HaproxyFrontends.Reading> haproxy(PlanUpdate update) {
+    private static Optional<BackendEntryPointReporter.Reading> haproxy(PlanToApply update) {
         Map<ServiceName, String> backends = update.plan().services().values().stream()
                 .map(ServicePlan::service)
                 .filter(service -> service.section() == ServicesYamlSection.TCP)
@@ -105,6 +105,6 @@ public final class SimulatedWays {
                 .settings()
                 .haproxy()
                 .socket()
-                .map(_ -> new HaproxyFrontends.Reading(1, backends, Map.of()));
+                .map(_ -> new BackendEntryPointReporter.Reading(1, backends, Map.of()));
     }
 }

@@ -19,14 +19,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
-import org.bolabaden.outrider.report.verdict.NotReadyCauses;
+import org.bolabaden.outrider.report.verdict.StartupAndMaintenanceDiagnostics;
 import org.bolabaden.outrider.report.verdict.RedeployAlertGrace;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.files.DirectoryListing;
-import org.bolabaden.outrider.support.json.JsonRecords;
+import org.bolabaden.outrider.support.json.JsonRecordCodec;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
@@ -158,7 +158,7 @@ class HistoryRecordingStageTest {
     void aPartThatIsMerelyNotReadyIsNoIncidentHoweverLongItLasts() {
         OpenIncidents open = new OpenIncidents(List.of(), now, now);
         List<Cause> causes = List.of(
-                NotReadyCauses.waiting("http.cfg", "http.cfg is being checked", "why", now),
+                StartupAndMaintenanceDiagnostics.waiting("http.cfg", "http.cfg is being checked", "why", now),
                 Cause.ofConfiguration(CauseKind.DNS, "", "the records are not right", "why", "next", now));
 
         open.see(causes, RedeployAlertGrace.NONE, now);
@@ -247,7 +247,7 @@ class HistoryRecordingStageTest {
             files.write(all, day * 24);
             journal.append(Collections.nCopies(
                     100,
-                    JsonRecords.text(
+                    JsonRecordCodec.text(
                             Incident.of(sample().overview().causes().getFirst()).over(now))));
         }
 

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bolabaden.outrider.released.Released;
 import org.bolabaden.outrider.released.StoredFiles;
-import org.bolabaden.outrider.support.json.JsonRecords;
+import org.bolabaden.outrider.support.json.JsonRecordCodec;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +32,7 @@ class StoredIncidentsTest {
         for (Path file : StoredFiles.released("incidents.jsonl")) {
             assertThat(new RotatingJsonLog(file, 1 << 20).newestFirst(""))
                     .isNotEmpty()
-                    .allSatisfy(line -> assertThat(JsonRecords.text(JsonRecords.read(line, Incident.class)))
+                    .allSatisfy(line -> assertThat(JsonRecordCodec.text(JsonRecordCodec.read(line, Incident.class)))
                             .isEqualTo(line.toString()));
         }
     }

@@ -45,14 +45,14 @@ final class SharedPhone {
         boolean shares = true;
 
         Condition own = Condition.WELL;
-        private final SenderStagger turn;
+        private final PeerSendOrderCoordinator turn;
         private NotificationTracker tracker;
         private List<Cause> causes = List.of();
         private Map<String, AlertDeliveryReport> heard = Map.of();
 
         Node(String name) {
             this.name = name;
-            turn = new SenderStagger(name);
+            turn = new PeerSendOrderCoordinator(name);
             restart();
         }
 

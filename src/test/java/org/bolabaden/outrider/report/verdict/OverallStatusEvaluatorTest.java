@@ -17,16 +17,16 @@ import org.bolabaden.outrider.fleet.docker.ContainerUpdateAnnouncement;
 import org.bolabaden.outrider.fleet.docker.ContainerUpdatePhase;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.names.RequestedHostPort;
-import org.bolabaden.outrider.fleet.routing.names.RequestedHostPortTable;
-import org.bolabaden.outrider.fleet.traefik.PlannedAuxiliaryFiles;
+import org.bolabaden.outrider.fleet.routing.names.RequestedHostOrPort;
+import org.bolabaden.outrider.fleet.routing.names.RequestedHostsAndPorts;
+import org.bolabaden.outrider.fleet.traefik.PlannedExtraProxyFiles;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
-import org.bolabaden.outrider.plan.EffectiveBackends;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.Situation;
-import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation.Result;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -42,8 +42,8 @@ class OverallStatusEvaluatorTest {
     private static final Backend BACKEND = Situation.peer("birch");
     private static final Plan PLAN = new Situation().up(BACKEND).decide().plan();
 
-    private static RouteEvidence way(String name, Result result) {
-        return new RouteEvidence(
+    private static RouteHealthObservation way(String name, Result result) {
+        return new RouteHealthObservation(
                 name,
                 name,
                 result,
@@ -57,19 +57,19 @@ class OverallStatusEvaluatorTest {
         return Verdict.of(state, Set.of());
     }
 
-    private static NodeState state(Plan plan, RouteEvidence... ways) {
+    private static NodeState state(Plan plan, RouteHealthObservation... ways) {
         return new NodeState(
                 NOW,
                 plan,
                 Map.of(BACKEND.id(), BackendHealth.adopted(NOW, InetAddress.getLoopbackAddress())),
-                EffectiveBackends.SILENT,
+                BackendsReceivingTraffic.SILENT,
                 EventSilences.planned(new Registry("1", Map.of(), Map.of(), false), Drains.NONE, NOW),
                 List.of(new VerdictInput.OfNode("alder", VerdictInput.Contact.ANSWERS, NOW, "", Map.of(), false)),
                 Optional.empty(),
                 Map.of(),
                 List.of(),
-                LocalProxyEvidence.of(List.of(ways)),
-                DetectedFaultCauses.NONE);
+                LocalProxyObservations.of(List.of(ways)),
+                DiagnosticFindings.NONE);
     }
 
     @ParameterizedTest
@@ -105,18 +105,18 @@ class OverallStatusEvaluatorTest {
         assertThat(judge(failing).causes())
                 .extracting(Cause::why)
                 .containsExactly("GET / is answered with 502. Requests go to birch:80");
-        assertThat(judge(failing.with(new DetectedFaultCauses(List.of(found), List.of(), Map.of())))
+        assertThat(judge(failing.with(new DiagnosticFindings(List.of(found), List.of(), Map.of())))
                         .causes())
                 .containsExactly(found);
     }
 
     @Test
     void aWantedNameThatHasBecomeNoServiceIsJudgedToo() {
-        RequestedHostPortTable names = new RequestedHostPortTable(Stream.of("alder", "birch")
-                .map(node -> new RequestedHostPort(
+        RequestedHostsAndPorts names = new RequestedHostsAndPorts(Stream.of("alder", "birch")
+                .map(node -> new RequestedHostOrPort(
                         "on." + node,
                         443,
-                        RequestedHostPort.Source.HTTP_ROUTER,
+                        RequestedHostOrPort.Source.HTTP_ROUTER,
                         Optional.of(new NodeName(node)),
                         "web@docker",
                         Optional.empty()))
@@ -126,7 +126,7 @@ class OverallStatusEvaluatorTest {
                 Map.of(),
                 PLAN.forwarding(),
                 new PlannedRouting(
-                        names, List.of(), List.of(), PlannedAuxiliaryFiles.NONE, false, false, GoneServices.NONE));
+                        names, List.of(), List.of(), PlannedExtraProxyFiles.NONE, false, false, GoneServices.NONE));
 
         Verdict verdict = judge(state(plan, way("on.alder", Result.FAILED)));
 
@@ -154,10 +154,10 @@ class OverallStatusEvaluatorTest {
         Cause note = StartingContainerNotices.note(BACKEND.id().service(), BACKEND.node(), NOW);
         Cause gone = Cause.ofOutage(CauseKind.GONE, "site", "site is down", "", "", NOW, List.of("site"));
 
-        assertThat(judge(served.with(new DetectedFaultCauses(List.of(note), List.of(), Map.of()))))
+        assertThat(judge(served.with(new DiagnosticFindings(List.of(note), List.of(), Map.of()))))
                 .returns(Condition.WELL, Verdict::condition)
                 .returns(List.of(note), Verdict::causes);
-        assertThat(judge(served.with(new DetectedFaultCauses(List.of(note, gone), List.of(), Map.of())))
+        assertThat(judge(served.with(new DiagnosticFindings(List.of(note, gone), List.of(), Map.of())))
                         .causes()
                         .getFirst()
                         .sentence())
@@ -169,7 +169,7 @@ class OverallStatusEvaluatorTest {
         Cause other = Cause.ofConfiguration(CauseKind.DNS, "", "a record is wrong", "", "", NOW);
 
         assertThat(judge(state(PLAN, way("site", Result.UNVERIFIED))
-                                .with(new DetectedFaultCauses(List.of(other), List.of(), Map.of())))
+                                .with(new DiagnosticFindings(List.of(other), List.of(), Map.of())))
                         .headline())
                 .isEqualTo("site is not verified; a record is wrong");
     }
@@ -240,7 +240,7 @@ class OverallStatusEvaluatorTest {
                 Map.of(),
                 List.of(refused),
                 usual.edge(),
-                DetectedFaultCauses.NONE));
+                DiagnosticFindings.NONE));
 
         assertThat(verdict.condition()).isEqualTo(expected);
         assertThat(verdict.causes().isEmpty()).isEqualTo(drained);
@@ -252,7 +252,7 @@ class OverallStatusEvaluatorTest {
         RedeployGraceTimers updates = RedeployGraceTimers.NONE.hearing(
                 Map.of("site", new ContainerUpdateAnnouncement(ContainerUpdatePhase.STARTED, 1)), NOW);
         Verdict verdict = Verdict.of(
-                state(PLAN, RouteEvidence.of("site", "site", Result.FAILED, RouteEvidence.answeredWith(status))),
+                state(PLAN, RouteHealthObservation.of("site", "site", Result.FAILED, RouteHealthObservation.answeredWith(status))),
                 Set.of("site"));
         Instant later = NOW.plusSeconds(30);
 

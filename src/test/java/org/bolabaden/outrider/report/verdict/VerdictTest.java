@@ -39,7 +39,7 @@ class VerdictTest {
                 false,
                 NOW,
                 "tls:untrusted",
-                Optional.of(NonBackendCheckFault.UNTRUSTED_CERTIFICATE));
+                Optional.of(InfrastructureCheckFailure.UNTRUSTED_CERTIFICATE));
     }
 
     private static VerdictInput.OfService site(String name, VerdictInput.OfBackend... backends) {
@@ -296,7 +296,7 @@ class VerdictTest {
 
     @Test
     void theHeadlineDoesNotSayThatAllIsWellWhileAFileIsBeingChecked() {
-        Cause checking = NotReadyCauses.waiting("/etc/http.cfg", "http.cfg is being checked", "why", NOW);
+        Cause checking = StartupAndMaintenanceDiagnostics.waiting("/etc/http.cfg", "http.cfg is being checked", "why", NOW);
 
         Verdict verdict = of(Contact.ANSWERS, List.of(checking), site("www", on("a", Status.UP)));
 
@@ -372,7 +372,7 @@ class VerdictTest {
                 false,
                 NOW,
                 "response_timeout",
-                Optional.of(NonBackendCheckFault.SLOW_TRAEFIK));
+                Optional.of(InfrastructureCheckFailure.SLOW_TRAEFIK));
 
         Verdict serving = withSlowTraefik(site("www", on("b", Status.UP)));
         Verdict takenOut = withSlowTraefik(site("www", on("a", Status.UP), out), site("shop", on("a", Status.UP), out));

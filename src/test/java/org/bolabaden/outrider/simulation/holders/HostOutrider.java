@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.HopSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
 import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -84,7 +84,7 @@ final class HostOutrider {
             saved = withHolders(saved, withoutRefusals(saved.holders()));
         }
         dead = new TreeMap<>(saved.owners().dead());
-        decide(PreviousRoutingState.of(saved, host.files, new HopSecret("0".repeat(32)), host.now()), Map.of());
+        decide(PreviousRoutingState.of(saved, host.files, new NodeForwardingSecret("0".repeat(32)), host.now()), Map.of());
         host.lostState = false;
     }
 

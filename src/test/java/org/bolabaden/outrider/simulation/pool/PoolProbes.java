@@ -17,13 +17,13 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.health.verdicts.OnDemandChecks;
+import org.bolabaden.outrider.health.verdicts.BusyBackendChecks;
 import org.bolabaden.outrider.health.verdicts.ReachabilityCheck;
-import org.bolabaden.outrider.health.verdicts.RelaxedIntervalPolicy;
+import org.bolabaden.outrider.health.verdicts.ReducedCheckFrequencyPolicy;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 
 /** Stands in for the probe engine: it makes the health checks that the real tracker asks for. */
-final class PoolProbes implements OnDemandChecks, ReachabilityCheck {
+final class PoolProbes implements BusyBackendChecks, ReachabilityCheck {
     static final InetAddress ADDRESS = InetAddress.ofLiteral("192.0.2.1");
 
     final HealthTracker health;
@@ -41,7 +41,7 @@ final class PoolProbes implements OnDemandChecks, ReachabilityCheck {
                 clock.random()::nextDouble,
                 _ -> replan.run(),
                 this,
-                RelaxedIntervalPolicy.CLOSE,
+                ReducedCheckFrequencyPolicy.CLOSE,
                 this);
         health.configure(running);
         servers.values()

@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.plan.ServerPlan;
-import org.bolabaden.outrider.plan.ServerRule;
+import org.bolabaden.outrider.plan.ServerStateRule;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,7 +62,7 @@ class PoolSimulationTest {
     }
 
     private static boolean isAsConfigured(SimulatedPool pool, boolean local) {
-        ServerRule usual = local ? ServerRule.LOCAL_FIRST : ServerRule.HEALTHY;
+        ServerStateRule usual = local ? ServerStateRule.LOCAL_FIRST : ServerStateRule.HEALTHY;
         return pool.proxy.plan.stream()
                 .allMatch(server -> server.rule() == usual
                         && server.weight().equals(server.backend().weight()));
@@ -119,20 +119,20 @@ class PoolSimulationTest {
         PoolFault.CRASH.begin(pool, pool.server(0), 10);
         pool.clock.run(10);
 
-        assertThat(pool.acted).contains(ServerRule.LAST_RESORT);
+        assertThat(pool.acted).contains(ServerStateRule.LAST_RESORT);
         assertThat(pool.proxy.failed).isZero();
     }
 
     /** The rules that are named here keep clients from the wrong data or address, which no latency shows. */
     @Test
     void everyRuleThatIsMeantToSpareClientsHasACase() {
-        Set<ServerRule> rest = EnumSet.complementOf(EnumSet.of(
-                ServerRule.HEALTHY,
-                ServerRule.PRIMARY,
-                ServerRule.PRIMARY_READS,
-                ServerRule.TURN,
-                ServerRule.ABSENT,
-                ServerRule.FORBIDDEN));
+        Set<ServerStateRule> rest = EnumSet.complementOf(EnumSet.of(
+                ServerStateRule.HEALTHY,
+                ServerStateRule.PRIMARY,
+                ServerStateRule.PRIMARY_READS,
+                ServerStateRule.TURN,
+                ServerStateRule.ABSENT,
+                ServerStateRule.FORBIDDEN));
 
         assertThat(RuleCase.values()).extracting(RuleCase::rule).containsExactlyElementsOf(rest);
     }

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.plan.ServerPlan;
-import org.bolabaden.outrider.plan.ServerRule;
+import org.bolabaden.outrider.plan.ServerStateRule;
 
 /**
  * For each rule, a situation in which clients need it. A rule is switched off by its key in watcher.yaml. If it has no key of its own, the
@@ -32,8 +32,8 @@ enum RuleCase {
     WEIGHTS,
     SLOW_START;
 
-    ServerRule rule() {
-        return ServerRule.valueOf(name());
+    ServerStateRule rule() {
+        return ServerStateRule.valueOf(name());
     }
 
     static NodeSettings settings(Path home, String healthChecks) throws Exception {

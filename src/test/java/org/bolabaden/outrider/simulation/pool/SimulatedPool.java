@@ -28,10 +28,10 @@ import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.outliers.SimulatedOutliers;
-import org.bolabaden.outrider.plan.FleetPlanExtension;
+import org.bolabaden.outrider.plan.FleetRoutingPlan;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.Planner;
-import org.bolabaden.outrider.plan.ServerRule;
+import org.bolabaden.outrider.plan.ServerStateRule;
 import org.bolabaden.outrider.simulation.Time;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
@@ -43,7 +43,7 @@ final class SimulatedPool {
     final PoolClock clock;
     final PoolProxy proxy;
     final Map<BackendId, PoolServer> servers = new LinkedHashMap<>();
-    final Set<ServerRule> acted = EnumSet.noneOf(ServerRule.class);
+    final Set<ServerStateRule> acted = EnumSet.noneOf(ServerStateRule.class);
     double rate = 60;
     // False for a proxy that counts no responses, as with TCP sessions.
     boolean counted = true;
@@ -83,7 +83,7 @@ final class SimulatedPool {
         planner = new Planner(
                 new Planner.Sources(
                         () -> plan.sequence() + 1,
-                        () -> new Planner.Routed(running, _ -> FleetPlanExtension.NONE),
+                        () -> new Planner.Routed(running, _ -> FleetRoutingPlan.NONE),
                         probes.health,
                         Map::of,
                         _ -> drains,

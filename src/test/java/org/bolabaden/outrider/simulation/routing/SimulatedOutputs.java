@@ -19,8 +19,8 @@ import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
 import org.bolabaden.outrider.fleet.routing.CopyHealthSource;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
-import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouterFile;
-import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouters;
+import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
+import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouters;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.health.drain.Drains;
@@ -32,7 +32,7 @@ import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Checks the backends, plans, and writes the proxies' files in the order of {@code AuxiliaryProxyFileWriter} and {@code OutputStage}: a plan's small
+ * Checks the backends, plans, and writes the proxies' files in the order of {@code RouterAndCertificateWriter} and {@code OutputStage}: a plan's small
  * files first, and its rendered file at a later step. Each step returns true if it has changed something.
  */
 final class SimulatedOutputs {
@@ -115,7 +115,7 @@ final class SimulatedOutputs {
         Optional<PassthroughRouters> passed = planned.files()
                 .routers()
                 .getOrDefault(
-                        AuxiliaryRouterFile.PASSED, machine.written.passed().map(AuxiliaryRouters.class::cast))
+                        OutriderOwnedRouterFile.PASSED, machine.written.passed().map(OutriderOwnedRouters.class::cast))
                 .map(PassthroughRouters.class::cast);
         if (!passed.equals(machine.written.passed())) {
             machine.written = machine.written.with(passed);

@@ -18,16 +18,16 @@ import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.plan.EffectiveBackends;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.PlanUpdate;
+import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.frontdoor.SimulatedWays;
-import org.bolabaden.outrider.report.verdict.DetectedFaultCauses;
-import org.bolabaden.outrider.report.verdict.LocalProxyEvidence;
+import org.bolabaden.outrider.report.verdict.DiagnosticFindings;
+import org.bolabaden.outrider.report.verdict.LocalProxyObservations;
 import org.bolabaden.outrider.report.verdict.NodeState;
-import org.bolabaden.outrider.report.verdict.RouteEvidence;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -82,8 +82,8 @@ final class SimulatedVerdict {
     /** The state says nothing of peers or of HAProxy's servers, so that only checks, routers and requests can speak against a name. */
     private NodeState state(Configuration running, Plan plan, Map<BackendId, BackendVerdict> checks, Drains drains) {
         Instant now = fleet.now();
-        PlanUpdate update = new PlanUpdate(plan, running, false, false, now, 0);
-        List<RouteEvidence> evidence = fleet.has(PlantedFault.BELIEVES_THE_WRITTEN_FILES)
+        PlanToApply update = new PlanToApply(plan, running, false, false, now, 0);
+        List<RouteHealthObservation> evidence = fleet.has(PlantedFault.BELIEVES_THE_WRITTEN_FILES)
                 ? ways.watch(update, machine.labels(), machine.written.beside(machine.labels()), (_, _) -> true)
                 : ways.watch(update, machine.labels(), machine.traefik(), this::answers);
         List<VerdictInput.OfNode> nodes = Stream.concat(Stream.of(machine), fleet.peersOf(machine).stream())
@@ -95,14 +95,14 @@ final class SimulatedVerdict {
                 plan,
                 checks.entrySet().stream()
                         .collect(Collectors.toMap(Map.Entry::getKey, check -> health(check.getValue()))),
-                EffectiveBackends.SILENT,
+                BackendsReceivingTraffic.SILENT,
                 EventSilences.planned(running.registry(), drains, now),
                 nodes,
                 Optional.empty(),
                 Map.of(),
                 List.of(),
-                LocalProxyEvidence.of(evidence),
-                DetectedFaultCauses.NONE);
+                LocalProxyObservations.of(evidence),
+                DiagnosticFindings.NONE);
     }
 
     private static BackendHealth health(BackendVerdict verdict) {

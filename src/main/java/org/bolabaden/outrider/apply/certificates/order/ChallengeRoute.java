@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.AcmeChallengeReachability;
 import org.bolabaden.outrider.fleet.traefik.AcmeOrderChallengeRouters;
-import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouterFile;
+import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
@@ -51,7 +51,7 @@ final class ChallengeRoute implements AutoCloseable {
             throws InterruptedException {
         NodeSettings settings = running.settings();
         Optional<Endpoint> at = CertificateSettings.challengeListener(settings);
-        List<Path> rendered = AuxiliaryRouterFile.rendered(settings.templates());
+        List<Path> rendered = OutriderOwnedRouterFile.rendered(settings.templates());
         listener.answerFor(thumbprintsByName, path);
         try {
             if (at.isPresent()) {
@@ -70,7 +70,7 @@ final class ChallengeRoute implements AutoCloseable {
                                 validating,
                                 addresses(running.registry())));
             } else {
-                writer.remove(rendered, AuxiliaryRouterFile.ORDERS);
+                writer.remove(rendered, OutriderOwnedRouterFile.ORDERS);
                 routed = List.of();
             }
             fault = Optional.empty();
@@ -117,7 +117,7 @@ final class ChallengeRoute implements AutoCloseable {
     public void close() {
         try {
             if (!routed.isEmpty()) {
-                writer.remove(routed, AuxiliaryRouterFile.ORDERS);
+                writer.remove(routed, OutriderOwnedRouterFile.ORDERS);
             }
         } catch (IOException failed) {
             report("the Traefik routers for ACME challenges could not be removed, and stay until"

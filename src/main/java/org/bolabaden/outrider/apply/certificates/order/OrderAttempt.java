@@ -30,7 +30,7 @@ record OrderAttempt(CertificateDomains names, OrderCoordinator desk, FleetCertif
      * @param http the answers to HTTP-01; empty for a wildcard
      * @param texts the TXT records at the provider; empty without {@code dns:}
      */
-    Optional<ChallengeValidation> begin(
+    Optional<PendingCaValidation> begin(
             Optional<Http01Solver> http, Optional<ChallengeTxtRecords> texts, TxtPropagationWait propagation)
             throws InterruptedException {
         Optional<FailedOrder> refusal = desk.book().report().historyOf(names).refusal();
@@ -53,7 +53,7 @@ record OrderAttempt(CertificateDomains names, OrderCoordinator desk, FleetCertif
     }
 
     /** Goes on to the next kind only after a failure that the authority has not counted. */
-    private Optional<ChallengeValidation> tryInTurn(List<ChallengeSolver> kinds) throws InterruptedException {
+    private Optional<PendingCaValidation> tryInTurn(List<ChallengeSolver> kinds) throws InterruptedException {
         OrderException last = OrderException.local(
                 "'dns:' was removed from watcher.yaml during the certificate request", AcmeErrorTranslator.TRIED_AGAIN);
         for (ChallengeSolver kind : kinds) {
@@ -70,14 +70,14 @@ record OrderAttempt(CertificateDomains names, OrderCoordinator desk, FleetCertif
         return Optional.empty();
     }
 
-    private ChallengeValidation place(ChallengeSolver answers) throws OrderException, InterruptedException {
+    private PendingCaValidation place(ChallengeSolver answers) throws OrderException, InterruptedException {
         boolean placed = false;
         try {
             answers.prepare();
             desk.book().placing(names, desk.watch().now());
             AcmeOrder order = desk.authority().order(names, answers, replaced());
             placed = true;
-            return new ChallengeValidation(order, answers);
+            return new PendingCaValidation(order, answers);
         } finally {
             if (!placed) {
                 answers.close();
@@ -86,7 +86,7 @@ record OrderAttempt(CertificateDomains names, OrderCoordinator desk, FleetCertif
     }
 
     /** Has the certificate issued if the validation has passed, and records the result. */
-    void finish(ChallengeValidation ended) throws InterruptedException {
+    void finish(PendingCaValidation ended) throws InterruptedException {
         try (ChallengeSolver answers = ended.answers()) {
             try {
                 issue(ended);
@@ -112,7 +112,7 @@ record OrderAttempt(CertificateDomains names, OrderCoordinator desk, FleetCertif
         }
     }
 
-    private void issue(ChallengeValidation ended) throws OrderException, InterruptedException {
+    private void issue(PendingCaValidation ended) throws OrderException, InterruptedException {
         AcmeOrder order = ended.validated();
         Optional<CertificateWithKey> before = held();
         desk.book().asking(names);

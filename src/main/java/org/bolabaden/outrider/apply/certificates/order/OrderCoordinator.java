@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
-import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificateStatus;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -105,7 +105,7 @@ final class OrderCoordinator {
      */
     synchronized void refresh() {
         List<NodeCertificateInventory> peerReports = fleet.peers().stream()
-                .filter(peer -> peer.contact() == PeerCertificates.Contact.UP)
+                .filter(peer -> peer.contact() == PeerCertificateStatus.Contact.UP)
                 .flatMap(peer -> peer.report().stream())
                 .toList();
         book.see(

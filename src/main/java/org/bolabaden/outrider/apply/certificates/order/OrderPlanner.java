@@ -144,7 +144,7 @@ final class OrderPlanner {
     }
 
     private EarliestOrderTime turn(CertificateDomains names, NodeOrderReport own, Instant now) {
-        NodeTurnScheduler queue = new NodeTurnScheduler(names, own, input, now);
+        CertificateRequestScheduler queue = new CertificateRequestScheduler(names, own, input, now);
         Instant since = noticed.get(names);
         if (since == null && !forced.contains(names)) {
             return new EarliestOrderTime(TimeComparisons.greatest(dueAt(names), now.plusSeconds(1)), "");
@@ -177,7 +177,7 @@ final class OrderPlanner {
                 .forEach((set, turn) -> times.put(
                         set,
                         retested(set.names())
-                                .map(refusal -> new NodeTurnScheduler(set.names(), own, input, now)
+                                .map(refusal -> new CertificateRequestScheduler(set.names(), own, input, now)
                                         .retestAt(retests.due(set.names(), refusal)))
                                 .map(retest -> TimeComparisons.least(
                                         turn.at(), TimeComparisons.greatest(retest, pace(set.names()))))
@@ -285,7 +285,7 @@ final class OrderPlanner {
         boolean byForce = forced.contains(names);
         Instant since = own.claim().map(OrderClaim::since).orElse(now);
         return (byForce || noticed.containsKey(names))
-                && !new NodeTurnScheduler(names, own, input, now).mustYield()
+                && !new CertificateRequestScheduler(names, own, input, now).mustYield()
                 && (byForce
                         || own.historyOf(names)
                                 .lastIssued()

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificat
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.support.json.JsonRecord;
-import org.bolabaden.outrider.support.json.JsonRecords;
+import org.bolabaden.outrider.support.json.JsonRecordCodec;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
@@ -151,7 +151,7 @@ record OrderReportJson(
     }
 
     static String write(NodeOrderReport report) {
-        return JsonRecords.text(of(report));
+        return JsonRecordCodec.text(of(report));
     }
 
     static OrderReportJson of(NodeOrderReport report) {
@@ -184,7 +184,7 @@ record OrderReportJson(
     /** Parses a report. Returns empty if the node orders nothing or the text is damaged. */
     static Optional<NodeOrderReport> read(String text) {
         try {
-            return Optional.of(JsonRecords.read(JsonTrees.parse(text), OrderReportJson.class)
+            return Optional.of(JsonRecordCodec.read(JsonTrees.parse(text), OrderReportJson.class)
                     .toReport());
         } catch (JsonProcessingException | IllegalArgumentException damaged) {
             return Optional.empty();

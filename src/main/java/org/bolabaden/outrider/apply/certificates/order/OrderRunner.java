@@ -41,11 +41,11 @@ final class OrderRunner {
     private static final int MAX_DOUBTFUL = 40;
 
     private final FleetCertificates fleet;
-    private final ChallengeNetworkClients challengeTypes;
+    private final ChallengeSolverDependencies challengeTypes;
     private final OrderEvents events;
     private final Runnable claimsChanged;
     private final Http01SelfTestRunner tests;
-    private final ChallengeValidationRunner validations;
+    private final PendingCaValidations validations;
     private final DnsChangeWatcher addresses;
     private final Deadline started = Deadline.now();
     private Deadline nextCleaning = Deadline.now();
@@ -57,7 +57,7 @@ final class OrderRunner {
      */
     OrderRunner(
             FleetCertificates fleet,
-            ChallengeNetworkClients challengeTypes,
+            ChallengeSolverDependencies challengeTypes,
             OrderEvents events,
             Runnable claimsChanged,
             Runnable wake) {
@@ -66,7 +66,7 @@ final class OrderRunner {
         this.events = events;
         this.claimsChanged = claimsChanged;
         this.tests = new Http01SelfTestRunner(challengeTypes.fetcher(), wake);
-        this.validations = new ChallengeValidationRunner(wake);
+        this.validations = new PendingCaValidations(wake);
         this.addresses = new DnsChangeWatcher(challengeTypes.fetcher(), wake);
     }
 
@@ -192,7 +192,7 @@ final class OrderRunner {
 
     /** Finishes one order whose validation has ended. Returns false if there is none. */
     private boolean finishOne(OrderCoordinator desk) throws InterruptedException {
-        Optional<Map.Entry<CertificateDomains, ChallengeValidation>> ended = validations.takeEnded();
+        Optional<Map.Entry<CertificateDomains, PendingCaValidation>> ended = validations.takeEnded();
         if (ended.isPresent()) {
             attempt(ended.get().getKey(), desk).finish(ended.get().getValue());
             afterStep(ended.get().getKey(), desk);

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
+import org.bolabaden.outrider.apply.certificates.CertificateRequester;
 import org.bolabaden.outrider.apply.certificates.FleetCertificates;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeServerClock;
 import org.bolabaden.outrider.apply.certificates.order.wanted.HostNamesNeedingCertificates;
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.names.RequestedHostPortTable;
+import org.bolabaden.outrider.fleet.routing.names.RequestedHostsAndPorts;
 import org.bolabaden.outrider.fleet.traefik.AcmeChallengeReachability;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -40,7 +40,7 @@ import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
  * <p>It has two threads. One orders, and waits for the authority and the DNS provider. The other follows the peers meanwhile, so that this node
  * answers their challenges and tells them what it wants.
  */
-public final class OrderStage implements Stage, CertificateOrderer {
+public final class OrderStage implements Stage, CertificateRequester {
     private static final Duration AT_REST = Duration.ofMinutes(1);
     private static final Duration CLOSING = Duration.ofSeconds(1);
     private static final Duration LONGEST_ROUND = Duration.ofMinutes(20);
@@ -54,7 +54,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
     private final OrderStateFiles files;
     private final OrderEvents outcomes;
     private final ChallengeRoute challengeRoute;
-    private final Supplier<ChallengeNetworkClients> challengeTypes;
+    private final Supplier<ChallengeSolverDependencies> challengeTypes;
     private final PeriodicWorker orderer;
     private final PeriodicWorker follower;
     private volatile Optional<Configuration> running = Optional.empty();
@@ -90,7 +90,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
                 publicVertx,
                 events,
                 clock,
-                () -> ChallengeNetworkClients.ofTheMachine(publicVertx));
+                () -> ChallengeSolverDependencies.ofTheMachine(publicVertx));
     }
 
     OrderStage(
@@ -103,7 +103,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
             Vertx publicVertx,
             EventSink events,
             AcmeServerClock clock,
-            Supplier<ChallengeNetworkClients> challengeTypes) {
+            Supplier<ChallengeSolverDependencies> challengeTypes) {
         this.fleet = fleet;
         this.proofs = proofs;
         this.routing = routing;
@@ -172,7 +172,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
 
     private List<RequiredCertificate> wanted(CertificateSettings settings) {
         Configuration now = running.orElseThrow();
-        RequestedHostPortTable names = routing.get().names();
+        RequestedHostsAndPorts names = routing.get().names();
         TraefikConfig config = traefik.get().orElse(TraefikConfig.EMPTY);
         return wanted.of(
                 List.of(now, names, config, settings),

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
  * Converts the health check of a backend of haproxy.cfg. A check may choose which server gets the traffic, as that for
  * a primary does, so a check that is not understood makes the imported service refuse all clients. Pure.
  */
-public record HealthCheckConverter(ConvertedHealthCheckBuilder draft) {
+public record HealthCheckConverter(HealthCheckYamlBuilder draft) {
     private static final String OPTION =
             "option (httpchk|tcp-check|redis-check|(mysql|pgsql|ldap|spop)-check|smtpchk|ssl-hello-chk)( .*)?";
     private static final Pattern OF_REDIS = Pattern.compile(
@@ -24,7 +24,7 @@ public record HealthCheckConverter(ConvertedHealthCheckBuilder draft) {
      * and the section's own option or steps replace the {@code http-check} or {@code tcp-check} lines of its defaults.
      */
     public static void take(
-            ProxySection section, UnhandledLines lines, boolean http, ConvertedHealthCheckBuilder draft) {
+            ProxySection section, UnimportedConfigLines lines, boolean http, HealthCheckYamlBuilder draft) {
         HealthCheckConverter check = new HealthCheckConverter(draft);
         Optional<Line> option = lines.takeLast(OPTION);
         List<Line> httpSteps = own(section, option, lines.take("http-check .+"));

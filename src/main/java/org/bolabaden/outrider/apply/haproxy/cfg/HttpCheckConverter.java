@@ -10,7 +10,7 @@ import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 /**
  * Converts {@code option httpchk} and its {@code http-check} lines, if they are one request and one expectation. Pure.
  */
-record HttpCheckConverter(ConvertedHealthCheckBuilder draft) {
+record HttpCheckConverter(HealthCheckYamlBuilder draft) {
     void say(Line option, List<Line> steps, boolean http) {
         if (!http) {
             check().put("type", "http");
@@ -84,7 +84,7 @@ record HttpCheckConverter(ConvertedHealthCheckBuilder draft) {
         }
         if (name.equalsIgnoreCase("host")) {
             check().put("host", value);
-        } else if (ConvertedHealthCheckBuilder.maybeSecret(name)) {
+        } else if (HealthCheckYamlBuilder.maybeSecret(name)) {
             draft.note("add " + name + " to check.headers by hand: its value may be a secret, so it was not copied");
         } else if (!name.equalsIgnoreCase("connection")) {
             check().withObjectProperty("headers").put(name, value);

@@ -73,7 +73,7 @@ public final class SupportedHealthChecks {
     }
 
     private static Optional<ProxySection> check(ProxySection backend, NavigableSet<Integer> starts) {
-        UnhandledLines lines = new UnhandledLines(backend);
+        UnimportedConfigLines lines = new UnimportedConfigLines(backend);
         List<Line> written = lines.take(OF_CHECK);
         lines.take(UNRELATED);
         if (written.isEmpty() || !lines.rest().isEmpty()) {

@@ -4,14 +4,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.ActiveReplicaChoice;
+import org.bolabaden.outrider.config.registry.ElectedActiveReplica;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.plan.FleetPlanExtension;
+import org.bolabaden.outrider.plan.FleetRoutingPlan;
 import org.bolabaden.outrider.plan.Plan;
 
 /**
@@ -25,7 +25,7 @@ public final class ActivePassiveBackends {
     public static Map<String, SinglePrimaryBackends.Pool> of(Plan plan) {
         Map<String, SinglePrimaryBackends.Pool> pools = new HashMap<>();
         plan.forwarding().listener().ifPresent(listener -> {
-            for (FleetPlanExtension.Relayed relay : plan.fleet().relayed()) {
+            for (FleetRoutingPlan.Relayed relay : plan.fleet().relayed()) {
                 pools.put(relay.backend(), pool(relay.service(), relay.nodes().stream(), relay.turn()));
             }
             plan.services().values().forEach(service -> add(service.service(), listener, pools));
@@ -42,7 +42,7 @@ public final class ActivePassiveBackends {
         }
         for (RouteForwardingPlan variant : service.route().orElseThrow().variants()) {
             pools.put(
-                    HopBackendNames.ofWebSockets(service.name(), variant.scheme()),
+                    NodeForwardingBackendNames.ofWebSockets(service.name(), variant.scheme()),
                     pool(
                             service.name(),
                             listener.all(variant.scheme()).stream().map(NodeForwardingConfig.Target::node),
@@ -51,7 +51,7 @@ public final class ActivePassiveBackends {
     }
 
     private static SinglePrimaryBackends.Pool pool(
-            ServiceName service, Stream<NodeName> nodes, ActiveReplicaChoice turn) {
+            ServiceName service, Stream<NodeName> nodes, ElectedActiveReplica turn) {
         return new SinglePrimaryBackends.Pool(
                 service,
                 nodes.collect(Collectors.toMap(NodeName::value, NodeName::value)),

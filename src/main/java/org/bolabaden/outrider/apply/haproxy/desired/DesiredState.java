@@ -18,12 +18,12 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.ServerApplyOptions;
-import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
@@ -89,7 +89,7 @@ public record DesiredState(List<Pool> pools) {
             Weight initialWeight,
             boolean backup,
             boolean followed,
-            ServerApplyOptions handling) {
+            ServerStateChangeOptions handling) {
 
         public boolean ready() {
             return admin == Admin.READY;
@@ -111,12 +111,12 @@ public record DesiredState(List<Pool> pools) {
                     initialWeight,
                     backup,
                     false,
-                    ServerApplyOptions.of(Order.SERVE_AS_IF_UP));
+                    ServerStateChangeOptions.of(Order.SERVE_AS_IF_UP));
         }
 
         Server leftToHaproxy() {
-            ServerApplyOptions left =
-                    new ServerApplyOptions(handling.order(), handling.keptIfLast(), handling.passedOver(), true);
+            ServerStateChangeOptions left =
+                    new ServerStateChangeOptions(handling.order(), handling.keptIfLast(), handling.passedOver(), true);
             return new Server(ref, backend, admin, weight, address, port, initialWeight, backup, followed, left);
         }
 
@@ -135,7 +135,7 @@ public record DesiredState(List<Pool> pools) {
      */
     public static DesiredState of(
             Plan plan,
-            ServerMapping binding,
+            RegistryToHaproxyMapping binding,
             ActualState actual,
             Predicate<ServerRef> backups,
             Set<ServerRef> foreignWeights,
@@ -167,7 +167,7 @@ public record DesiredState(List<Pool> pools) {
 
     /** Translates a plan into the backends and servers of one HAProxy. */
     private record Translation(
-            ServerMapping binding,
+            RegistryToHaproxyMapping binding,
             ActualState actual,
             Predicate<ServerRef> backups,
             Set<ServerRef> foreignWeights,
@@ -184,17 +184,17 @@ public record DesiredState(List<Pool> pools) {
                             || service.service().turn().isPresent())
                     .flatMap(service -> Stream.ofNullable(
                                     binding.backends().get(service.service().name()))
-                            .filter(backend -> !HopBackendNames.isOne(backend))
+                            .filter(backend -> !NodeForwardingBackendNames.isOne(backend))
                             .flatMap(backend -> Stream.concat(
                                     Stream.of(pool(service, backend)),
-                                    localPool(service, AuxiliaryBackendNames.local(backend)).stream())));
+                                    localPool(service, ServiceDerivedBackendNames.local(backend)).stream())));
         }
 
         private Pool pool(ServicePlan service, String backend) {
             boolean hasLocal = service.service().hasLocal()
                     && !service.exclusive()
                     && !service.options().shared();
-            String edge = AuxiliaryBackendNames.edge(backend);
+            String edge = ServiceDerivedBackendNames.edge(backend);
             boolean followed = service.service().isFollowed();
             List<Server> servers = service.servers().stream()
                     .filter(server -> !followed
@@ -326,7 +326,7 @@ public record DesiredState(List<Pool> pools) {
                             servers,
                             members.getOrDefault(companion, List.of()).stream()
                                     .map(ServerState::ref)
-                                    .filter(ref -> !kept.contains(ref) && ServerMapping.isOurs(ref.server()))
+                                    .filter(ref -> !kept.contains(ref) && RegistryToHaproxyMapping.isOurs(ref.server()))
                                     .toList(),
                             service.exclusive(),
                             false));

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.plan.ServerPlan.Role;
  * all servers must when Outrider is gone. The server on this node is preferred only if the file has no order of its
  * own.
  *
- * <p>The weights of a pool are ours as a whole, or not at all. While one server has only a share, all get the {@link RecognizableWeightScaler}, also those
+ * <p>The weights of a pool are ours as a whole, or not at all. While one server has only a share, all get the {@link OutriderWeightWatermark}, also those
  * that are down or unlisted, since HAProxy may use them at any time. No share applies beside a weight of an operator's or an agent's, unless
  * that is 0, which means the same on every scale. The {@code backup} servers are a pool of their own.
  */
@@ -98,7 +98,7 @@ public final class HandWrittenBackendWeights {
             }
         }
         if (wanted.keySet().stream().anyMatch(server -> shares.containsKey(server.ref()))) {
-            weights.putAll(RecognizableWeightScaler.of(wanted));
+            weights.putAll(OutriderWeightWatermark.of(wanted));
         }
     }
 
@@ -120,7 +120,7 @@ public final class HandWrittenBackendWeights {
         return asksMore
                 || servers.stream()
                         .anyMatch(server ->
-                                !ServerMapping.isOurs(server.state().ref().server())
+                                !RegistryToHaproxyMapping.isOurs(server.state().ref().server())
                                         || (server.backup() && isLocal(server)));
     }
 

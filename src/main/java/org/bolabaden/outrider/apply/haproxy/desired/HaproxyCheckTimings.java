@@ -31,7 +31,7 @@ public final class HaproxyCheckTimings {
                         backend,
                         section.servers().stream()
                                 .collect(Collectors.toMap(
-                                        ConfiguredServers.Line::name,
+                                        BackendServerLines.Line::name,
                                         line -> written(line.words()),
                                         (first, _) -> first)));
             }

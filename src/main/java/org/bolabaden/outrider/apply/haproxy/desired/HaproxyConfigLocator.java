@@ -80,13 +80,13 @@ public final class HaproxyConfigLocator {
                 .filter(files -> !files.isEmpty())
                 .flatMap(files -> besideOutputs(files).stream())
                 .findFirst();
-        Map<String, ConfiguredServers> backends = new HashMap<>();
+        Map<String, BackendServerLines> backends = new HashMap<>();
         boolean everything = !isRendered();
         for (Found file : others.orElse(List.of())) {
             if (file.ours()) {
                 everything = false;
             } else {
-                backends.putAll(ConfiguredServers.byBackend(file.text()));
+                backends.putAll(BackendServerLines.byBackend(file.text()));
             }
         }
         if (!backends.isEmpty()) {
@@ -94,7 +94,7 @@ public final class HaproxyConfigLocator {
             read(outputs)
                     .ifPresent(rendered -> backends.keySet()
                             .removeAll(
-                                    ConfiguredServers.byBackend(rendered.text()).keySet()));
+                                    BackendServerLines.byBackend(rendered.text()).keySet()));
         }
         return new UserHaproxyConfig(everything, backends);
     }

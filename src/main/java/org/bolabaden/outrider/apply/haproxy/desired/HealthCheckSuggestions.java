@@ -29,7 +29,7 @@ public final class HealthCheckSuggestions {
      * Returns one line of advice for each service with a server that HAProxy holds down for a reason our check misses.
      */
     public static List<String> of(ActualState actual, Collection<Service> services) {
-        ServerMapping mapping = ServerMatcher.bind(services, ServerMatcher::literal, actual, ServerMapping.NONE);
+        RegistryToHaproxyMapping mapping = ServerMatcher.bind(services, ServerMatcher::literal, actual, RegistryToHaproxyMapping.NONE);
 
         List<String> lines = new ArrayList<>();
         for (Service service : services) {
@@ -64,7 +64,7 @@ public final class HealthCheckSuggestions {
                         .isPresent();
         return asks
                         && row.filter(HealthCheckTypeDetector::passed).isEmpty()
-                        && !ServerMapping.isOurs(server.ref().server())
+                        && !RegistryToHaproxyMapping.isOurs(server.ref().server())
                         && !asksTheSame(ours, server)
                         && service.primary().isEmpty()
                 ? Optional.of(
@@ -72,9 +72,9 @@ public final class HealthCheckSuggestions {
                 : Optional.empty();
     }
 
-    private static Optional<ServerState> bound(Backend backend, ServerMapping mapping, ActualState actual) {
+    private static Optional<ServerState> bound(Backend backend, RegistryToHaproxyMapping mapping, ActualState actual) {
         return Optional.ofNullable(mapping.servers().get(backend.id()))
-                .filter(ref -> !ServerMapping.isOurs(ref.server()))
+                .filter(ref -> !RegistryToHaproxyMapping.isOurs(ref.server()))
                 .flatMap(actual::server);
     }
 

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -34,7 +34,7 @@ final class PeerForwardingBackends {
 
     /** Returns the names of the HAProxy backends that carry a service's PROXY hop, the one for HTTPS first. */
     static Stream<String> names(Service service) {
-        return pooled(service).map(variant -> HopBackendNames.ofPool(service.name(), variant.scheme()));
+        return pooled(service).map(variant -> NodeForwardingBackendNames.ofPool(service.name(), variant.scheme()));
     }
 
     /** Returns the pool's server for the node that owns the backend. */
@@ -48,7 +48,7 @@ final class PeerForwardingBackends {
         for (Service service : services) {
             service.route().stream()
                     .flatMap(route -> route.variants().stream())
-                    .map(variant -> HopBackendNames.ofShare(service.name(), variant.scheme()))
+                    .map(variant -> NodeForwardingBackendNames.ofShare(service.name(), variant.scheme()))
                     .filter(present::contains)
                     .forEach(pool -> service.backends().forEach(copy -> copies.put(server(pool, copy), copy.id())));
         }
@@ -79,7 +79,7 @@ final class PeerForwardingBackends {
             RouteForwardingPlan variant,
             List<NodeForwardingConfig.Target> targets,
             ActualState actual) {
-        String name = HopBackendNames.ofPool(plan.service().name(), variant.scheme());
+        String name = NodeForwardingBackendNames.ofPool(plan.service().name(), variant.scheme());
         return present(
                 targets.stream()
                         .filter(target -> target.scheme() == variant.scheme())

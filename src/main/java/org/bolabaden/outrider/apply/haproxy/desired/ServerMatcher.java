@@ -19,15 +19,15 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.FollowedHaproxyServer;
+import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
- * Finds the {@link ServerMapping}, so that an operator's existing haproxy.cfg is adopted as it is. Pure.
+ * Finds the {@link RegistryToHaproxyMapping}, so that an operator's existing haproxy.cfg is adopted as it is. Pure.
  *
  * <p>A service takes the HAProxy backend with exactly its name; else one whose name only adds a usual prefix or suffix;
  * else the only one whose servers all belong to this service alone; else the only one that has all of the
@@ -47,7 +47,7 @@ public final class ServerMatcher {
     private final Function<Backend, Optional<InetAddress>> addresses;
     private final ActualState actual;
     private final Map<String, List<ServerState>> present = new LinkedHashMap<>();
-    private final ServerMapping previous;
+    private final RegistryToHaproxyMapping previous;
     private final Map<ServiceName, String> backends = new LinkedHashMap<>();
     private final Map<BackendId, ServerRef> servers = new LinkedHashMap<>();
     /** The HAProxy backends (by name) and servers that are matched already. */
@@ -60,7 +60,7 @@ public final class ServerMatcher {
             Collection<Service> services,
             Function<Backend, Optional<InetAddress>> addresses,
             ActualState actual,
-            ServerMapping previous) {
+            RegistryToHaproxyMapping previous) {
         this.services = services;
         this.addresses = addresses;
         this.actual = actual;
@@ -77,11 +77,11 @@ public final class ServerMatcher {
      * @param addresses gives a backend's present address, without a lookup
      * @param previous the previous mapping, which is kept as far as its servers still exist
      */
-    public static ServerMapping bind(
+    public static RegistryToHaproxyMapping bind(
             Collection<Service> services,
             Function<Backend, Optional<InetAddress>> addresses,
             ActualState state,
-            ServerMapping previous) {
+            RegistryToHaproxyMapping previous) {
         return new ServerMatcher(services, addresses, state, previous).bind();
     }
 
@@ -91,12 +91,12 @@ public final class ServerMatcher {
         return HostName.isAddress(host) ? Optional.of(InetAddress.ofLiteral(host)) : Optional.empty();
     }
 
-    private ServerMapping bind() {
+    private RegistryToHaproxyMapping bind() {
         services.stream().filter(Service::isFollowed).forEach(this::bindFollowed);
         bindBackends(PeerForwardingBackends::names);
         bindBackends(service -> Stream.of(service.name().value()));
         bindBackends(service -> Stream.ofNullable(previous.backends().get(service.name()))
-                .filter(name -> !HopBackendNames.isOne(name)));
+                .filter(name -> !NodeForwardingBackendNames.isOne(name)));
         if (backends.size() < services.size()) {
             Map<String, List<String>> undressed = new HashMap<>();
             present.keySet().forEach(name -> meanings(name).forEach(meaning -> add(undressed, meaning, name)));
@@ -105,24 +105,24 @@ public final class ServerMatcher {
         }
         for (Service service : services) {
             String backend = service.isFollowed() ? null : backends.get(service.name());
-            if (backend != null && HopBackendNames.isOne(backend)) {
+            if (backend != null && NodeForwardingBackendNames.isOne(backend)) {
                 bindServers(service.backends(), owner -> Stream.of(PeerForwardingBackends.server(backend, owner)));
             } else if (backend != null) {
                 bindServers(
-                        AuxiliaryBackendNames.edge(backend),
+                        ServiceDerivedBackendNames.edge(backend),
                         service.backends().stream()
                                 .filter(one -> one.url().isPresent())
                                 .toList());
                 bindServers(backend, service.backends());
             }
         }
-        return new ServerMapping(backends, servers, PeerForwardingBackends.sharing(services, present.keySet()));
+        return new RegistryToHaproxyMapping(backends, servers, PeerForwardingBackends.sharing(services, present.keySet()));
     }
 
     /** A followed server that HAProxy has moved since is another one, for which the verdict does not hold. */
     private void bindFollowed(Service service) {
         for (Backend backend : service.backends()) {
-            FollowedHaproxyServer server = backend.followed().orElseThrow();
+            ExistingHaproxyServerRef server = backend.followed().orElseThrow();
             actual.server(new ServerRef(server.backend(), server.name()))
                     .filter(now -> now.unresolved() || now.address().equals(literal(backend)))
                     .filter(now ->
@@ -168,7 +168,7 @@ public final class ServerMatcher {
         bindOnlyCandidates(states -> {
             List<ServerState> listed = states.stream()
                     .filter(server -> !owners(server, owners).isEmpty()
-                            || ServerMapping.isOurs(server.ref().server()))
+                            || RegistryToHaproxyMapping.isOurs(server.ref().server()))
                     .toList();
             return onlyOwner(listed, owners).filter(service -> listed.size() >= sizes.getOrDefault(service, 0));
         });
@@ -177,7 +177,7 @@ public final class ServerMatcher {
     private void bindOnlyCandidates(Function<List<ServerState>, Optional<ServiceName>> owner) {
         Map<ServiceName, List<String>> candidates = new LinkedHashMap<>();
         present.forEach((name, states) -> {
-            if (!claimed.contains(name) && !AuxiliaryBackendNames.isOne(name)) {
+            if (!claimed.contains(name) && !ServiceDerivedBackendNames.isOne(name)) {
                 owner.apply(states).ifPresent(service -> add(candidates, service, name));
             }
         });

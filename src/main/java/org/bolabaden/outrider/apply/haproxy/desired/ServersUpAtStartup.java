@@ -29,7 +29,7 @@ public record ServersUpAtStartup(Map<BackendId, InetAddress> serving) {
 
     /** Finds the registry's backends among HAProxy's serving servers, without looking up any name. */
     public static ServersUpAtStartup of(ActualState actual, Collection<Service> services) {
-        ServerMapping mapping = ServerMatcher.bind(services, ServerMatcher::literal, actual, ServerMapping.NONE);
+        RegistryToHaproxyMapping mapping = ServerMatcher.bind(services, ServerMatcher::literal, actual, RegistryToHaproxyMapping.NONE);
         Map<BackendId, InetAddress> serving = new LinkedHashMap<>();
         services.stream()
                 .flatMap(service -> service.backends().stream())
@@ -40,12 +40,12 @@ public record ServersUpAtStartup(Map<BackendId, InetAddress> serving) {
 
     /** Returns the names of the backends in HAProxy that these services stand for. */
     public static Set<String> backendsOf(ActualState actual, Collection<Service> services) {
-        return Set.copyOf(ServerMatcher.bind(services, ServerMatcher::literal, actual, ServerMapping.NONE)
+        return Set.copyOf(ServerMatcher.bind(services, ServerMatcher::literal, actual, RegistryToHaproxyMapping.NONE)
                 .backends()
                 .values());
     }
 
-    private static Optional<InetAddress> target(Backend backend, ServerMapping mapping, ActualState actual) {
+    private static Optional<InetAddress> target(Backend backend, RegistryToHaproxyMapping mapping, ActualState actual) {
         return Optional.ofNullable(mapping.servers().get(backend.id()))
                 .flatMap(actual::server)
                 .filter(server ->

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
  * @param everything whether Outrider has written none of HAProxy's files
  * @param backends the backends of the user's files, as far as these can be read
  */
-public record UserHaproxyConfig(boolean everything, Map<String, ConfiguredServers> backends) {
+public record UserHaproxyConfig(boolean everything, Map<String, BackendServerLines> backends) {
     public static final UserHaproxyConfig NONE = new UserHaproxyConfig(false, Map.of());
 
     public boolean has(String backend) {
@@ -25,7 +25,7 @@ public record UserHaproxyConfig(boolean everything, Map<String, ConfiguredServer
 
     /** Returns true if the user wrote the server. Outrider adds no server to a backend whose file it cannot read. */
     boolean declares(ServerRef server) {
-        ConfiguredServers written = backends.get(server.backend());
+        BackendServerLines written = backends.get(server.backend());
         return written == null
                 ? everything
                 : written.has(server.server())
@@ -35,7 +35,7 @@ public record UserHaproxyConfig(boolean everything, Map<String, ConfiguredServer
 
     /** Returns true if Outrider has rendered or added the server. */
     public boolean isOutriders(ServerRef server) {
-        return ServerMapping.isOurs(server.server()) && !declares(server);
+        return RegistryToHaproxyMapping.isOurs(server.server()) && !declares(server);
     }
 
     /** Returns true if HAProxy alone would use a server that the user wrote. A backend without one is made for Outrider to fill. */
@@ -45,7 +45,7 @@ public record UserHaproxyConfig(boolean everything, Map<String, ConfiguredServer
 
     /** Returns true if HAProxy's resolvers may set the server's address. Only the server's own line can rule that out. */
     boolean mayResolve(ServerState server) {
-        ConfiguredServers written = backends.get(server.ref().backend());
+        BackendServerLines written = backends.get(server.ref().backend());
         boolean fixed = written != null
                 && written.servers().stream()
                         .anyMatch(line -> line.name().equals(server.ref().server())

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.FaultCauseProvider;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 
 /**
  * Combines the checks of HAProxy's files, and completes the template model with the user's earlier settings and this
@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.cause.FaultCauseProvider;
  * @param surroundings supplies what our templates take from the machine and from the previous file
  */
 public record CompositeHaproxyConfigCheck(List<RenderedConfigCheck> judges, HostTemplateContext surroundings)
-        implements RenderedConfigCheck, FaultCauseProvider {
+        implements RenderedConfigCheck, DiagnosticsProvider {
     @Override
     public List<Cause> causes(Instant now) {
         return surroundings.causes(now);

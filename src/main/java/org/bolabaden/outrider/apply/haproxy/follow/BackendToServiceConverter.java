@@ -11,7 +11,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendProtocol;
 import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
-import org.bolabaden.outrider.config.registry.FollowedHaproxyServer;
+import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
 import org.bolabaden.outrider.config.registry.HaproxyBackendOverride;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
@@ -38,7 +38,7 @@ record BackendToServiceConverter(
         List<ServerState> servers,
         ActualState actual,
         HaproxyBackendOverride entry,
-        Optional<ConfiguredHealthCheck> file,
+        Optional<HaproxyCfgHealthCheck> file,
         Check.Schedule schedule) {
     Optional<Service> service() {
         List<Backend> backends = backends();
@@ -54,7 +54,7 @@ record BackendToServiceConverter(
                 backends,
                 entry,
                 entry.standbys()
-                        .or(() -> file.filter(ConfiguredHealthCheck::namesRole).map(_ -> true))));
+                        .or(() -> file.filter(HaproxyCfgHealthCheck::namesRole).map(_ -> true))));
     }
 
     private Optional<ProxyStats> row() {
@@ -93,7 +93,7 @@ record BackendToServiceConverter(
     /** A server without a port gets its clients at the port that they asked for. */
     private int port(ServerState server) {
         return server.port() == 0
-                ? file.flatMap(ConfiguredHealthCheck::clientPort).orElse(server.checkPort())
+                ? file.flatMap(HaproxyCfgHealthCheck::clientPort).orElse(server.checkPort())
                 : server.port();
     }
 
@@ -124,7 +124,7 @@ record BackendToServiceConverter(
                 check.orElseGet(() -> connection(server)),
                 file.map(written -> written.wire(server, host))
                         .orElse(new BackendProtocol(server.tls(), !server.tls(), false, 0, host)),
-                Optional.of(new FollowedHaproxyServer(
+                Optional.of(new ExistingHaproxyServerRef(
                         server.ref().backend(),
                         server.ref().server(),
                         actual.backup(server.ref()),
@@ -146,15 +146,15 @@ record BackendToServiceConverter(
                 || file.filter(written -> written.showsTlsPort(server)).isPresent();
     }
 
-    private FollowedHaproxyServer.Checking checking(ServerState server, boolean asks) {
+    private ExistingHaproxyServerRef.Checking checking(ServerState server, boolean asks) {
         if (entry.check().isPresent() || entry.primary().isPresent()) {
-            return FollowedHaproxyServer.Checking.AS_WRITTEN;
+            return ExistingHaproxyServerRef.Checking.AS_WRITTEN;
         }
         // A lone server without a check may run only now and then, as certbot does.
         boolean alwaysThere = server.checkConfigured() || servers.size() > 1;
         // A TLS server may refuse a handshake that lacks HAProxy's SNI or client certificate.
         return asks || (isHttp() && alwaysThere && !hasTlsPort(server))
-                ? FollowedHaproxyServer.Checking.REGULARLY
-                : FollowedHaproxyServer.Checking.IN_DOUBT;
+                ? ExistingHaproxyServerRef.Checking.REGULARLY
+                : ExistingHaproxyServerRef.Checking.IN_DOUBT;
     }
 }

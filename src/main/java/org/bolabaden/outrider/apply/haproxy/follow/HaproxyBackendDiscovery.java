@@ -19,18 +19,18 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.cause.FaultCauseProvider;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 
 /** Adds the backends of a followed HAProxy to the user's configuration. While HAProxy is silent, its last services stay. Thread-safe. */
-public final class HaproxyBackendDiscovery implements FaultCauseProvider {
+public final class HaproxyBackendDiscovery implements DiagnosticsProvider {
     private final Supplier<Configuration> written;
     private final boolean follows;
     private final Optional<Path> config;
     private final Map<String, String> seen = new ConcurrentHashMap<>();
     private Optional<ActualState> actual = Optional.empty();
-    private Map<String, ConfiguredHealthCheck> checks = Map.of();
+    private Map<String, HaproxyCfgHealthCheck> checks = Map.of();
     private List<Object> madeOf = List.of();
-    private volatile FollowedHaproxyServices services;
+    private volatile RegistryWithHaproxyBackends services;
     private volatile boolean fileChanged;
 
     /** Asks a followed HAProxy once, so that the first configuration has its services. */
@@ -39,7 +39,7 @@ public final class HaproxyBackendDiscovery implements FaultCauseProvider {
         this.written = written;
         this.follows = settings.followed();
         this.config = settings.config();
-        this.services = FollowedHaproxyServices.none(written.get().registry());
+        this.services = RegistryWithHaproxyBackends.none(written.get().registry());
         settings.socket()
                 .filter(_ -> follows)
                 .flatMap(HaproxyBackendDiscovery::ask)
@@ -65,7 +65,7 @@ public final class HaproxyBackendDiscovery implements FaultCauseProvider {
         List<Object> inputs = List.of(user, now.servers(), now.serverStats().keySet(), checks);
         if (!inputs.equals(madeOf)) {
             madeOf = inputs;
-            services = FollowedHaproxyServices.of(
+            services = RegistryWithHaproxyBackends.of(
                     user.registry(), user.settings().healthChecks().schedule(), now, checks);
             services.registry()
                     .services()
@@ -86,7 +86,7 @@ public final class HaproxyBackendDiscovery implements FaultCauseProvider {
         if (actual.map(ActualState::worker).filter(now.worker()::continues).isEmpty()) {
             HaproxyConfigLocator.Found found = new HaproxyConfigLocator(config, List.of()).read(now.worker());
             fileChanged = found.changed();
-            checks = ConfiguredHealthCheck.byBackend(found.text(), found.changed());
+            checks = HaproxyCfgHealthCheck.byBackend(found.text(), found.changed());
             madeOf = List.of();
         }
         actual = Optional.of(now);

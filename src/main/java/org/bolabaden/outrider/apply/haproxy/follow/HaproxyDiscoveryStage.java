@@ -15,8 +15,8 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.followed.HaproxyServerReport;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.FaultCauseProvider;
-import org.bolabaden.outrider.support.observe.AlignedTicks;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
@@ -25,7 +25,7 @@ import org.bolabaden.outrider.support.observe.PeriodicWorker;
  * Hands each reading of a hand-written HAProxy to the {@link HaproxyBackendDiscovery}, and its {@linkplain HaproxyServerReport reports} to the checks. It has
  * its own thread, because a new configuration must not delay the applier's next command.
  */
-public final class HaproxyDiscoveryStage implements Stage, FaultCauseProvider {
+public final class HaproxyDiscoveryStage implements Stage, DiagnosticsProvider {
     private static final Duration PACE = Duration.ofMillis(250);
 
     private final HaproxyBackendDiscovery source;
@@ -68,7 +68,7 @@ public final class HaproxyDiscoveryStage implements Stage, FaultCauseProvider {
             mapped = servers;
             now.ifPresent(this::take);
         }
-        return AlignedTicks.pause(PACE);
+        return TimerCoalescer.pause(PACE);
     }
 
     private void take(ActualState now) {
@@ -81,12 +81,12 @@ public final class HaproxyDiscoveryStage implements Stage, FaultCauseProvider {
     /** New servers get their reports before their first checks. */
     @Override
     public void configure(Configuration running) {
-        followed = FollowedHaproxyServices.servers(running.registry());
+        followed = RegistryWithHaproxyBackends.servers(running.registry());
         source.lastReading().ifPresent(this::report);
     }
 
     private synchronized void report(ActualState now) {
-        ServerReportMapper reader = new ServerReportMapper(now, haproxy.writtenChecks());
+        HaproxyServerReportFactory reader = new HaproxyServerReportFactory(now, haproxy.writtenChecks());
         Map<BackendId, ServerRef> servers = new HashMap<>(haproxy.servers());
         servers.putAll(followed);
         Map<BackendId, HaproxyServerReport> reports = new HashMap<>();

@@ -6,12 +6,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.haproxy.cfg.ConvertedHealthCheckBuilder;
+import org.bolabaden.outrider.apply.haproxy.cfg.HealthCheckYamlBuilder;
 import org.bolabaden.outrider.apply.haproxy.cfg.HealthCheckConverter;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.apply.haproxy.cfg.ServerCheckOptions;
 import org.bolabaden.outrider.apply.haproxy.cfg.SupportedHealthChecks;
-import org.bolabaden.outrider.apply.haproxy.cfg.UnhandledLines;
+import org.bolabaden.outrider.apply.haproxy.cfg.UnimportedConfigLines;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.HealthCheckParser;
@@ -26,7 +26,7 @@ final class HealthCheckCopier {
     private final boolean bareConnect;
 
     HealthCheckCopier(ProxySection check) {
-        HealthCheckConverter.take(check, new UnhandledLines(check), false, draft);
+        HealthCheckConverter.take(check, new UnimportedConfigLines(check), false, draft);
         bareConnect = check.lines().stream().anyMatch(line -> line.text().endsWith("-check connect"));
         httpVersion = check.lines().stream()
                 .map(line -> line.word(0).equals("option") ? line.word(4) : line.after("ver"))
@@ -84,7 +84,7 @@ final class HealthCheckCopier {
                 : check;
     }
 
-    private static final class Draft implements ConvertedHealthCheckBuilder {
+    private static final class Draft implements HealthCheckYamlBuilder {
         private final ObjectNode service = JsonNodeFactory.instance.objectNode();
         private final ObjectNode check = service.putObject("check");
         private boolean whole = true;

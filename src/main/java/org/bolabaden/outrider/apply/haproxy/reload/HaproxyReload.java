@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.bolabaden.outrider.apply.haproxy.files.ConfigErrorParser;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
-import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
+import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
 import org.bolabaden.outrider.apply.render.ReloadStrategy;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
@@ -42,11 +42,11 @@ public final class HaproxyReload implements ReloadStrategy {
 
     private final Optional<RuntimeSocket> runtime;
     private final Optional<MasterSocket> master;
-    private final Optional<RuntimeApplier> applier;
+    private final Optional<HaproxyPlanApplier> applier;
     private final ProcessRunner commands;
     private final Consumer<Outcome> listener;
     private final Duration limit;
-    private final Ticker ticks;
+    private final ClockAndSleeper ticks;
     private List<String> ineffective = List.of();
     private Optional<Template> writtenWhileAway = Optional.empty();
     private String lastText = "";
@@ -65,22 +65,22 @@ public final class HaproxyReload implements ReloadStrategy {
     public HaproxyReload(
             Optional<RuntimeSocket> runtime,
             Optional<MasterSocket> master,
-            Optional<RuntimeApplier> applier,
+            Optional<HaproxyPlanApplier> applier,
             ProcessRunner commands,
             Consumer<Outcome> listener,
             Duration limit) {
-        this(runtime, master, applier, commands, listener, limit, Ticker.SYSTEM);
+        this(runtime, master, applier, commands, listener, limit, ClockAndSleeper.SYSTEM);
     }
 
     /** Creates a reloader that takes its time from the given ticker, for simulations. */
     public HaproxyReload(
             Optional<RuntimeSocket> runtime,
             Optional<MasterSocket> master,
-            Optional<RuntimeApplier> applier,
+            Optional<HaproxyPlanApplier> applier,
             ProcessRunner commands,
             Consumer<Outcome> listener,
             Duration limit,
-            Ticker ticks) {
+            ClockAndSleeper ticks) {
         this.runtime = runtime;
         this.master = master;
         this.applier = applier;
@@ -228,7 +228,7 @@ public final class HaproxyReload implements ReloadStrategy {
                     runtime.tables("show stat -1 3 -1").getFirst());
             return defined.stream().filter(name -> !running.contains(name)).toList();
         } catch (IOException notRunning) {
-            // HAProxy is not running, so report no proxy as missing: it reads the file when it starts. RuntimeApplier
+            // HAProxy is not running, so report no proxy as missing: it reads the file when it starts. HaproxyPlanApplier
             // reports the outage.
             return List.of();
         }

@@ -7,9 +7,9 @@ import java.util.function.BooleanSupplier;
 import org.bolabaden.outrider.apply.haproxy.socket.HaproxyProcessList;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
+import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
-import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
 
 /**
  * Waits for the new worker of a reload. An answering socket proves nothing: the old worker answers too, and commands
@@ -26,7 +26,7 @@ final class ReloadVerifier {
     private final Optional<RuntimeSocket> runtime;
     private final Optional<MasterSocket> master;
     private final BooleanSupplier stopped;
-    private final Ticker ticks;
+    private final ClockAndSleeper ticks;
     private final long began;
     private final Optional<WorkerInfo> workerBefore;
     private final Optional<HaproxyProcessList> processesBefore;
@@ -37,7 +37,7 @@ final class ReloadVerifier {
      * @param stopped tells whether Outrider is stopping; nothing is waited for then
      */
     ReloadVerifier(
-            Optional<RuntimeSocket> runtime, Optional<MasterSocket> master, BooleanSupplier stopped, Ticker ticks) {
+            Optional<RuntimeSocket> runtime, Optional<MasterSocket> master, BooleanSupplier stopped, ClockAndSleeper ticks) {
         this.ticks = ticks;
         this.began = ticks.nanos();
         this.runtime = runtime;
@@ -80,7 +80,7 @@ final class ReloadVerifier {
     /**
      * Waits for a new worker.
      *
-     * @param end {@code Ticker.nanos()} when to give up
+     * @param end {@code ClockAndSleeper.nanos()} when to give up
      * @return its process id; empty: none came up in time
      * @throws ReloadFailedException when the master says that there will be none
      */
@@ -97,10 +97,10 @@ final class ReloadVerifier {
      *
      * @param pid the new worker
      * @param applier makes the worker match the plan, if present
-     * @param end the {@code Ticker.nanos()} at which to give up
+     * @param end the {@code ClockAndSleeper.nanos()} at which to give up
      * @return what could not be proven in time; empty if everything was
      */
-    Optional<String> prove(long pid, Optional<RuntimeApplier> applier, long end) {
+    Optional<String> prove(long pid, Optional<HaproxyPlanApplier> applier, long end) {
         if (applier.isPresent()) {
             return follows(applier.get(), pid, end)
                     ? Optional.empty()
@@ -150,7 +150,7 @@ final class ReloadVerifier {
                 || now.uptimeSeconds() < workerBefore.get().uptimeSeconds();
     }
 
-    private boolean follows(RuntimeApplier applier, long pid, long end) {
+    private boolean follows(HaproxyPlanApplier applier, long pid, long end) {
         long lookAt = ticks.nanos();
         while (!applier.followed(pid)) {
             if (ticks.nanos() - lookAt >= 0) {

@@ -16,9 +16,9 @@ import org.bolabaden.outrider.apply.haproxy.socket.CurrentWorkerSessions;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
+import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
 import org.bolabaden.outrider.apply.haproxy.sync.PrimarySwitchDetector;
-import org.bolabaden.outrider.apply.haproxy.sync.SinglePrimaryListener;
+import org.bolabaden.outrider.apply.haproxy.sync.SinglePrimaryChangeListener;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.Failover;
@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Cuts the sessions to all servers of a single-primary pool but the offered one, in the current worker and in old
  * workers. It runs on its own thread, and looks often after a switch or a reload, then every few seconds. Without such
- * a pool its thread only runs the {@link OldWorkerSweep}.
+ * a pool its thread only runs the {@link OldWorkerLimitEnforcer}.
  *
  * <p>The applier shuts a server's sessions in the same line that takes the server out; this class handles the sessions
  * that the applier cannot reach or that end late. Stopping it changes nothing in HAProxy.
  */
-public final class NonPrimarySessionCloser implements SinglePrimaryListener, Stage {
+public final class NonPrimarySessionCloser implements SinglePrimaryChangeListener, Stage {
     // The thread counts as stuck if one round takes longer. A round waits a second for each old HAProxy worker that
     // does not answer.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
@@ -45,11 +45,11 @@ public final class NonPrimarySessionCloser implements SinglePrimaryListener, Sta
 
     private final CurrentWorkerSessions current;
     private final OldWorkerSessionCloser old;
-    private final Optional<OldWorkerSweep> sweep;
+    private final Optional<OldWorkerLimitEnforcer> sweep;
     private final EventSink events;
     private final PrimarySwitchListener listener;
     private final Clock clock;
-    private final Ticker ticks;
+    private final ClockAndSleeper ticks;
     private final PeriodicWorker worker;
     private final Object lock = new Object();
     private final SessionShutdownSchedule schedule = new SessionShutdownSchedule();
@@ -70,11 +70,11 @@ public final class NonPrimarySessionCloser implements SinglePrimaryListener, Sta
     public NonPrimarySessionCloser(
             RuntimeSocket socket,
             Optional<MasterSocket> master,
-            Optional<OldWorkerSweep> sweep,
+            Optional<OldWorkerLimitEnforcer> sweep,
             EventSink events,
             PrimarySwitchListener listener,
             Clock clock,
-            Ticker ticks) {
+            ClockAndSleeper ticks) {
         this.ticks = ticks;
         this.current = new CurrentWorkerSessions(socket);
         this.old = new OldWorkerSessionCloser(master, events, ticks);
@@ -148,7 +148,7 @@ public final class NonPrimarySessionCloser implements SinglePrimaryListener, Sta
             schedule.checkSoon(ticks.nanos());
         }
         old.reloaded();
-        sweep.ifPresent(OldWorkerSweep::reloaded);
+        sweep.ifPresent(OldWorkerLimitEnforcer::reloaded);
         worker.wake();
     }
 
@@ -204,7 +204,7 @@ public final class NonPrimarySessionCloser implements SinglePrimaryListener, Sta
         try {
             return current.cut(Set.copyOf(pools.pools().keySet()), this::stale);
         } catch (IOException gone) {
-            // Do not report the error here: RuntimeApplier already reports that HAProxy does not answer.
+            // Do not report the error here: HaproxyPlanApplier already reports that HAProxy does not answer.
             return null;
         }
     }

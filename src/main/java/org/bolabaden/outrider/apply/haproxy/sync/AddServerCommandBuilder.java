@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.haproxy.desired.AuxiliaryBackendNames;
-import org.bolabaden.outrider.apply.haproxy.desired.ConfiguredServers;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceDerivedBackendNames;
+import org.bolabaden.outrider.apply.haproxy.desired.BackendServerLines;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
-import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.Command.AddServer;
@@ -52,7 +52,7 @@ final class AddServerCommandBuilder {
     }
 
     /** HAProxy's configuration files, and the servers that they give each backend. */
-    private record Configured(HaproxyConfigLocator.Found found, Map<String, ConfiguredServers> servers) {}
+    private record Configured(HaproxyConfigLocator.Found found, Map<String, BackendServerLines> servers) {}
 
     /** Whether there is a server that cannot be added. */
     boolean held() {
@@ -71,7 +71,7 @@ final class AddServerCommandBuilder {
      * @param delivered the number of the last plan whose rendered files were loaded or have failed; a reload may still
      *     add the servers of a later plan
      */
-    List<Command> completed(List<Command> todo, Plan plan, ServerMapping mapping, ActualState actual, long delivered) {
+    List<Command> completed(List<Command> todo, Plan plan, RegistryToHaproxyMapping mapping, ActualState actual, long delivered) {
         List<AddServer> additions = todo.stream()
                 .filter(AddServer.class::isInstance)
                 .map(AddServer.class::cast)
@@ -86,7 +86,7 @@ final class AddServerCommandBuilder {
         Configured known = configured;
         if (known == null) {
             HaproxyConfigLocator.Found found = configuration.read(actual.worker());
-            known = new Configured(found, ConfiguredServers.byBackend(found.text()));
+            known = new Configured(found, BackendServerLines.byBackend(found.text()));
             configured = known;
         }
         Pass pass = new Pass(known, plan, mapping);
@@ -197,13 +197,13 @@ final class AddServerCommandBuilder {
         private final Map<String, Map<String, Backend>> registered = new HashMap<>();
         private final Set<ServerRef> standby = new HashSet<>();
 
-        Pass(Configured configured, Plan plan, ServerMapping mapping) {
+        Pass(Configured configured, Plan plan, RegistryToHaproxyMapping mapping) {
             this.configured = configured;
             for (ServicePlan service : plan.services().values()) {
                 String own = mapping.backends().get(service.service().name());
                 if (own != null) {
                     for (String name :
-                            List.of(own, AuxiliaryBackendNames.edge(own), AuxiliaryBackendNames.local(own))) {
+                            List.of(own, ServiceDerivedBackendNames.edge(own), ServiceDerivedBackendNames.local(own))) {
                         service.servers().forEach(server -> put(name, server.backend(), mapping));
                     }
                     service.servers().stream()
@@ -216,7 +216,7 @@ final class AddServerCommandBuilder {
             }
         }
 
-        private void put(String name, Backend backend, ServerMapping mapping) {
+        private void put(String name, Backend backend, RegistryToHaproxyMapping mapping) {
             Map<String, Backend> byServer = registered.computeIfAbsent(name, none -> new HashMap<>());
             byServer.put(backend.id().serverName(), backend);
             ServerRef bound = mapping.servers().get(backend.id());
@@ -240,7 +240,7 @@ final class AddServerCommandBuilder {
         }
 
         ServerConnectionOptions reach(AddServer add) {
-            ConfiguredServers servers = configured.servers().get(add.server().backend());
+            BackendServerLines servers = configured.servers().get(add.server().backend());
             Backend backend = registered(add).get(add.server().server());
             if (servers == null || backend == null) {
                 return new ServerConnectionOptions.Unknown(

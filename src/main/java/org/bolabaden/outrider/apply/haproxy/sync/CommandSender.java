@@ -24,7 +24,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
  */
 final class CommandSender {
     private final RuntimeSocket socket;
-    private final ApplierListener listener;
+    private final ReconcileMetricsListener listener;
     private final RejectedCommands rejected;
     private final AddServerCommandBuilder additions;
     private final ForcedDownServers holds;
@@ -38,7 +38,7 @@ final class CommandSender {
 
     CommandSender(
             RuntimeSocket socket,
-            ApplierListener listener,
+            ReconcileMetricsListener listener,
             RejectedCommands rejected,
             AddServerCommandBuilder additions,
             ForcedDownServers holds,

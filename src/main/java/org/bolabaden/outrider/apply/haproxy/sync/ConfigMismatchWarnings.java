@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.desired.AuxiliaryBackendNames;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceDerivedBackendNames;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState.Pool;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState.Server;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
@@ -48,7 +48,7 @@ public final class ConfigMismatchWarnings {
         this.steered = new HashSet<>(compared.mapping().backends().values());
         compared.actual().servers().forEach((ref, server) -> {
             if (!steered.contains(ref.backend())
-                    && !AuxiliaryBackendNames.isOne(ref.backend())
+                    && !ServiceDerivedBackendNames.isOne(ref.backend())
                     && server.address().isPresent()) {
                 elsewhere.putIfAbsent(place(server), ref);
             }

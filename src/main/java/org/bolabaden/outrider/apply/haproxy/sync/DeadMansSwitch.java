@@ -14,7 +14,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.PersistentConnection;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.SocketFileDiagnostics;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
+import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
 import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
 import org.jspecify.annotations.Nullable;
 
@@ -44,12 +44,12 @@ final class DeadMansSwitch implements AutoCloseable {
     private record Armed(PersistentConnection connection, String session, List<Command> commands, long at) {}
 
     private final RuntimeSocket socket;
-    private final Ticker ticks;
+    private final ClockAndSleeper ticks;
     private @Nullable Armed armed;
     private long retryAt;
     private long heardAt;
 
-    DeadMansSwitch(RuntimeSocket socket, Ticker ticks) {
+    DeadMansSwitch(RuntimeSocket socket, ClockAndSleeper ticks) {
         this.socket = socket;
         this.ticks = ticks;
         this.retryAt = ticks.nanos();

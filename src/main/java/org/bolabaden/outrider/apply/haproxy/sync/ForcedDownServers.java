@@ -16,7 +16,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
 /**
@@ -79,7 +79,7 @@ final class ForcedDownServers {
         ProxyStats row = actual.serverStats().get(now.ref());
         return row != null
                 && HealthCheckTypeDetector.failed(row)
-                && HandWrittenServerCommands.returnsByHaproxy(server, now, checks::onlyConnect);
+                && UserServerCommandPlanner.returnsByHaproxy(server, now, checks::onlyConnect);
     }
 
     private void follow(

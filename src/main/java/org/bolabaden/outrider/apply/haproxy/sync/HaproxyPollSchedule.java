@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.apply.haproxy.sync;
 
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
+import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
 
 /** Says when HAProxy is next asked for its worker, and when it is read in full. Confined to the applier's thread. */
 final class HaproxyPollSchedule {
@@ -19,13 +19,13 @@ final class HaproxyPollSchedule {
     private static final long REPLAY = 50 * MILLI;
     private static final int REPLAYS = 2;
 
-    private final Ticker ticks;
+    private final ClockAndSleeper ticks;
     private int replaysLeft;
     private long pause = FULL_PASS;
     private long pidCheckAt;
     private long fullPassAt;
 
-    HaproxyPollSchedule(Ticker ticks) {
+    HaproxyPollSchedule(ClockAndSleeper ticks) {
         this.ticks = ticks;
     }
 

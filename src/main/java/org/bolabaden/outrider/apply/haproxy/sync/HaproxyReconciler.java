@@ -14,8 +14,8 @@ import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
-import org.bolabaden.outrider.apply.haproxy.desired.PlanTranslator;
-import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.PlanToHaproxyTranslator;
+import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
@@ -24,7 +24,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.Command.HealthUp;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
+import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
 import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.plan.Plan;
@@ -42,14 +42,14 @@ final class HaproxyReconciler {
     private static final long SETTLE_NANOS = 10_000_000;
 
     private final RuntimeSocket socket;
-    private final Ticker ticks;
-    private final ApplierListener listener;
+    private final ClockAndSleeper ticks;
+    private final ReconcileMetricsListener listener;
     private final RejectedCommands rejected;
     private final HealthCheckDisagreements conflicts;
     private final HaproxyWarnings warnings;
     private final AddServerCommandBuilder additions;
     private final RemovedServerDrainTracker removed;
-    private final SinglePrimaryListener primaryListener;
+    private final SinglePrimaryChangeListener primaryListener;
     private final PrimarySwitchDetector switches = new PrimarySwitchDetector();
     private final HealthCheckTypeDetector checks = new HealthCheckTypeDetector();
     private final OutriderOverrideTracker changed;
@@ -63,7 +63,7 @@ final class HaproxyReconciler {
     private final PreviousRunOverrides earlier;
     private final DeadMansSwitch atOurEnd;
     private final ListeningPorts ports;
-    private final PlanTranslator translator = new PlanTranslator(checks);
+    private final PlanToHaproxyTranslator translator = new PlanToHaproxyTranslator(checks);
     private @Nullable ActualState actual;
     private HaproxyCheckTimings written = HaproxyCheckTimings.NONE;
     private List<String> steered = List.of();
@@ -76,9 +76,9 @@ final class HaproxyReconciler {
             HaproxyConfigLocator configuration,
             PreviousRunOverrides earlier,
             EventSink events,
-            ApplierListener listener,
-            SinglePrimaryListener primaryListener,
-            Ticker ticks) {
+            ReconcileMetricsListener listener,
+            SinglePrimaryChangeListener primaryListener,
+            ClockAndSleeper ticks) {
         this.changed = new OutriderOverrideTracker(configuration.isRendered());
         this.returning = new UntrackedOverrideDetector(changed);
         this.socket = socket;
@@ -115,7 +115,7 @@ final class HaproxyReconciler {
     }
 
     /** Returns the mapping of the registry's backends to HAProxy's servers from the last sync. */
-    ServerMapping binding() {
+    RegistryToHaproxyMapping binding() {
         return translator.mapping();
     }
 
@@ -318,7 +318,7 @@ final class HaproxyReconciler {
         long now = ticks.nanos();
         changed.inherit(desired, state);
         removed.wanted(desired, now);
-        CommandConstraints limits = new CommandConstraints(
+        ServerChangeConstraints limits = new ServerChangeConstraints(
                 sender.fixedWeights(),
                 ref -> conflicts.mayOverrule(ref, now),
                 checks::onlyConnect,

@@ -4,9 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.plan.EffectiveBackends;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +22,11 @@ public final class LatestHaproxyState {
 
     private volatile Map<String, BackendId> bound = Map.of();
     /** The mapping of backends to servers when HAProxy stopped answering; null if it never did. */
-    private volatile @Nullable ServerMapping lost;
+    private volatile @Nullable RegistryToHaproxyMapping lost;
     // False until the first plan has mapped HAProxy's servers to the registry's backends.
     private volatile boolean compared;
     // Only the applier's thread uses the next two fields.
-    private ServerMapping mapping = ServerMapping.NONE;
+    private RegistryToHaproxyMapping mapping = RegistryToHaproxyMapping.NONE;
     private boolean everRead;
 
     /**
@@ -60,15 +60,15 @@ public final class LatestHaproxyState {
      *
      * @param alone whether HAProxy is the only proxy for which files are rendered
      */
-    public EffectiveBackends proxies(boolean alone) {
+    public BackendsReceivingTraffic proxies(boolean alone) {
         HaproxyStats now = read.get().orElse(null);
-        ServerMapping before = lost;
+        RegistryToHaproxyMapping before = lost;
         if (now != null && compared) {
             return new ServersInRotation(Optional.of(now.state()), now.binding(), alone);
         }
         return now == null && before != null
                 ? new ServersInRotation(Optional.empty(), before, alone)
-                : EffectiveBackends.SILENT;
+                : BackendsReceivingTraffic.SILENT;
     }
 
     public boolean isSilent() {
@@ -88,7 +88,7 @@ public final class LatestHaproxyState {
     }
 
     /** Notes that a plan was compared with HAProxy, by this mapping. */
-    void compared(ServerMapping next) {
+    void compared(RegistryToHaproxyMapping next) {
         compared = true;
         if (next.equals(mapping) && !bound.isEmpty()) {
             return;
@@ -100,7 +100,7 @@ public final class LatestHaproxyState {
         bound = Map.copyOf(inverted);
     }
 
-    void fellSilent(ServerMapping last) {
+    void fellSilent(RegistryToHaproxyMapping last) {
         lost = last;
         workerEnded();
         read.set(Optional.empty());

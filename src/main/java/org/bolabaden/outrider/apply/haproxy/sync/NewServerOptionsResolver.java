@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.apply.haproxy.desired.ConfiguredServers;
-import org.bolabaden.outrider.apply.haproxy.desired.ConfiguredServers.Line;
+import org.bolabaden.outrider.apply.haproxy.desired.BackendServerLines;
+import org.bolabaden.outrider.apply.haproxy.desired.BackendServerLines.Line;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerOptions;
 import org.bolabaden.outrider.config.registry.Backend;
 
@@ -26,7 +26,7 @@ import org.bolabaden.outrider.config.registry.Backend;
  * @param address the new server's address
  */
 record NewServerOptionsResolver(
-        ConfiguredServers configured, boolean ours, Map<String, Backend> registered, Backend added, String address) {
+        BackendServerLines configured, boolean ours, Map<String, Backend> registered, Backend added, String address) {
     private static final String NAME = "\u0001name";
     private static final String ADDRESS = "\u0001address";
     private static final String TLS_NAME = "\u0001tls";

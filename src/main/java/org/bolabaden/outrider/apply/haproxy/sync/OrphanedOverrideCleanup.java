@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
-import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
@@ -25,7 +25,7 @@ final class OrphanedOverrideCleanup {
      * changes, because its name may not have been looked up yet.
      */
     static Map<ServerRef, OutriderServerOverride> find(
-            Map<ServerRef, OutriderServerOverride> changes, Plan plan, DesiredState desired, ServerMapping mapping) {
+            Map<ServerRef, OutriderServerOverride> changes, Plan plan, DesiredState desired, RegistryToHaproxyMapping mapping) {
         if (changes.isEmpty()) {
             return changes;
         }

@@ -12,14 +12,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.HandWrittenBackendWeights;
-import org.bolabaden.outrider.apply.haproxy.desired.RecognizableWeightScaler;
-import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.OutriderWeightWatermark;
+import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
 /**
@@ -133,7 +133,7 @@ final class OutriderOverrideTracker {
         boolean agrees = server.ready()
                 && !server.is(Order.SERVE_AS_IF_UP)
                 && server.weight().value() == now.weight();
-        if ((agrees && now.weight() != now.initialWeight()) || RecognizableWeightScaler.isMarked(now)) {
+        if ((agrees && now.weight() != now.initialWeight()) || OutriderWeightWatermark.isMarked(now)) {
             adoptWeight(now);
         }
         own(now.ref(), server);
@@ -179,7 +179,7 @@ final class OutriderOverrideTracker {
         actual.byBackend().forEach((backend, servers) -> {
             if (userFiles.has(backend)) {
                 servers.stream()
-                        .filter(now -> ServerMapping.isOurs(now.ref().server()) && !now.disabledInFile())
+                        .filter(now -> RegistryToHaproxyMapping.isOurs(now.ref().server()) && !now.disabledInFile())
                         .forEach(now -> change(
                                 now.ref(),
                                 before -> before.withAdmin(now.admin())
@@ -224,7 +224,7 @@ final class OutriderOverrideTracker {
     /** A script that has saved our mark, and sets it again later, means the full weight by it. */
     boolean hasOurWeight(ServerState server) {
         return of(server.ref()).weight().equals(Optional.of(server.weight()))
-                || RecognizableWeightScaler.isMarked(server);
+                || OutriderWeightWatermark.isMarked(server);
     }
 
     /** Records the server's present weight as ours. */

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
-import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
@@ -26,7 +26,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerOptions;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
 /**
@@ -39,18 +39,18 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
  */
 final class ServerDiff {
     private final ActualState actual;
-    private final CommandConstraints limits;
+    private final ServerChangeConstraints limits;
 
     private final List<Command> add = new ArrayList<>();
     private final List<Command> change = new ArrayList<>();
     private final List<Command> delete = new ArrayList<>();
 
-    private ServerDiff(ActualState actual, CommandConstraints limits) {
+    private ServerDiff(ActualState actual, ServerChangeConstraints limits) {
         this.actual = actual;
         this.limits = limits;
     }
 
-    static List<Command> difference(DesiredState desired, ActualState actual, CommandConstraints limits) {
+    static List<Command> difference(DesiredState desired, ActualState actual, ServerChangeConstraints limits) {
         ServerDiff diff = new ServerDiff(actual, limits);
         desired.pools().stream().filter(DesiredState.Pool::exclusive).forEach(diff::exclusive);
         desired.pools().stream().filter(pool -> !pool.exclusive()).forEach(diff::pool);
@@ -126,7 +126,7 @@ final class ServerDiff {
                 phases.prepare.add(new SetWeight(server.ref(), server.weight()));
             }
             if (pool.handWritten()) {
-                HandWrittenServerCommands.comeIn(server.ref(), phases.in);
+                UserServerCommandPlanner.comeIn(server.ref(), phases.in);
             } else {
                 phases.in.add(new SetState(server.ref(), Admin.READY));
             }
@@ -147,7 +147,7 @@ final class ServerDiff {
         // Checks are enabled only on servers that we added; an operator's "disable health" on other servers stands.
         if (now.checkConfigured()
                 && !now.checkEnabled()
-                && ServerMapping.isOurs(server.ref().server())
+                && RegistryToHaproxyMapping.isOurs(server.ref().server())
                 && !pool.handWritten()) {
             phases.prepare.add(new EnableHealth(server.ref()));
         }
@@ -195,7 +195,7 @@ final class ServerDiff {
     }
 
     private void handWritten(DesiredState.Server server, ServerState now, Turns phases, boolean exclusive) {
-        HandWrittenServerCommands handWritten = new HandWrittenServerCommands(limits, exclusive);
+        UserServerCommandPlanner handWritten = new UserServerCommandPlanner(limits, exclusive);
         if (server.ready()) {
             handWritten.ready(server, now, phases.in);
             weigh(server.weight(), now, phases);

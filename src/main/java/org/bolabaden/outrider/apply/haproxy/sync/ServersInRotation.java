@@ -8,19 +8,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.desired.AuxiliaryBackendNames;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceDerivedBackendNames;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckSuggestions;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
-import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.plan.EffectiveBackends;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
@@ -39,12 +39,12 @@ import org.jspecify.annotations.Nullable;
  */
 record ServersInRotation(
         Optional<ActualState> actual,
-        ServerMapping binding,
+        RegistryToHaproxyMapping binding,
         boolean alone,
         Map<String, List<ServerState>> byBackend,
         Map<Integer, List<ServerState>> usersByPort)
-        implements EffectiveBackends {
-    ServersInRotation(Optional<ActualState> actual, ServerMapping binding, boolean alone) {
+        implements BackendsReceivingTraffic {
+    ServersInRotation(Optional<ActualState> actual, RegistryToHaproxyMapping binding, boolean alone) {
         this(
                 actual,
                 binding,
@@ -62,12 +62,12 @@ record ServersInRotation(
     @Override
     public Served served(ServicePlan service) {
         String backend = binding.backends().get(service.service().name());
-        if (backend != null && HopBackendNames.isOne(backend)) {
+        if (backend != null && NodeForwardingBackendNames.isOne(backend)) {
             // Report a service with a PROXY hop as served according to plan. HAProxy's state cannot tell more, since
             // Traefik chooses between the local container and the hop.
             return Served.AS_PLANNED;
         }
-        boolean neverMet = actual.isEmpty() && binding.equals(ServerMapping.NONE);
+        boolean neverMet = actual.isEmpty() && binding.equals(RegistryToHaproxyMapping.NONE);
         if (backend == null && !(alone && (neverMet || service.service().section() == ServicesYamlSection.TCP))) {
             return Served.AS_PLANNED;
         }
@@ -117,7 +117,7 @@ record ServersInRotation(
                 .filter(ref -> !now.serverStats().containsKey(ref))
                 .collect(Collectors.toSet());
         Set<ServerRef> chosen = chosen(backend, now, standby);
-        return chosen.isEmpty() ? chosen(AuxiliaryBackendNames.edge(backend), now, standby) : chosen;
+        return chosen.isEmpty() ? chosen(ServiceDerivedBackendNames.edge(backend), now, standby) : chosen;
     }
 
     /** Returns the servers of a backend that can get the next session, including those that an operator wrote. */

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.haproxy.desired.RecognizableWeightScaler;
+import org.bolabaden.outrider.apply.haproxy.desired.OutriderWeightWatermark;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -19,7 +19,7 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
  * {@code server-state-file} has brought back. The record may be lost, or newer than they are. It also lacks
  * the commands that a busy HAProxy carried out after our timeout. Confined to the applier's thread.
  *
- * <p>In a pool that has the mark of the {@link RecognizableWeightScaler}, every weight is ours, unless it is round, was the operator's before, or
+ * <p>In a pool that has the mark of the {@link OutriderWeightWatermark}, every weight is ours, unless it is round, was the operator's before, or
  * belongs to a server to which we have given nothing but the mark.
  */
 final class UntrackedOverrideDetector {
@@ -77,7 +77,7 @@ final class UntrackedOverrideDetector {
     }
 
     private static boolean hasOtherWeight(ServerState server) {
-        return server.weight() != server.initialWeight() && !RecognizableWeightScaler.isMarked(server);
+        return server.weight() != server.initialWeight() && !OutriderWeightWatermark.isMarked(server);
     }
 
     /**
@@ -91,7 +91,7 @@ final class UntrackedOverrideDetector {
                 .values()
                 .stream()
                 .filter(pool -> pool.stream()
-                        .anyMatch(server -> RecognizableWeightScaler.isMarked(server) || hadTheMark(server)))
+                        .anyMatch(server -> OutriderWeightWatermark.isMarked(server) || hadTheMark(server)))
                 .flatMap(List::stream)
                 .filter(this::mayBeOurs)
                 .forEach(server -> {
@@ -124,13 +124,13 @@ final class UntrackedOverrideDetector {
     private boolean hadTheMark(ServerState server) {
         return changes.of(server.ref())
                 .weight()
-                .filter(RecognizableWeightScaler::isMark)
+                .filter(OutriderWeightWatermark::isMark)
                 .isPresent();
     }
 
     private boolean mayBeOurs(ServerState now) {
         return hasOtherWeight(now)
-                && !RecognizableWeightScaler.isRound(now.weight())
+                && !OutriderWeightWatermark.isRound(now.weight())
                 && !Objects.equals(operators.get(now.ref()), now.weight())
                 && (everLowered.contains(now.ref()) || !hadTheMark(now));
     }

@@ -4,21 +4,21 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
 /** Adds up what each backend's visitors got, from successive readings of HAProxy's counters. One thread writes, and any may read. */
 final class BackendResponseCounter {
-    private final TrafficListener listener;
+    private final TrafficCountersListener listener;
     private final ObservableValue<Optional<Map<BackendId, ResponseCounts>>> counts =
             new ObservableValue<>(Optional.empty());
     private Map<String, ResponseCounts> byServer = Map.of();
     private final RedispatchedFailureFilter redispatched = new RedispatchedFailureFilter();
     private Instant lastAt = Instant.EPOCH;
 
-    BackendResponseCounter(TrafficListener listener) {
+    BackendResponseCounter(TrafficCountersListener listener) {
         this.listener = listener;
     }
 
@@ -42,7 +42,7 @@ final class BackendResponseCounter {
                 boolean anew = counters.responses().isBelow(before.responses());
                 ResponseCounts old = anew ? ResponseCounts.NONE : byServer.getOrDefault(server, ResponseCounts.NONE);
                 ResponseCounts total = counters.addTo(
-                        old, anew ? ServerCounters.NONE : before, HopBackendNames.isOne(server), threadGroups);
+                        old, anew ? ServerCounters.NONE : before, NodeForwardingBackendNames.isOne(server), threadGroups);
                 if (excused.containsKey(server)
                         && (total.failed() > old.failed()
                                 || total.times().rejections() > old.times().rejections())) {
@@ -73,7 +73,7 @@ final class BackendResponseCounter {
         Map<String, HttpCounters> grown = new HashMap<>();
         now.forEach((server, counters) -> {
             HttpCounters after = counters.responses();
-            if (!after.equals(HttpCounters.NONE) && !HopBackendNames.isOne(server)) {
+            if (!after.equals(HttpCounters.NONE) && !NodeForwardingBackendNames.isOne(server)) {
                 HttpCounters before = earlier.getOrDefault(server, counters).responses();
                 grown.put(server, after.isBelow(before) ? after : after.since(before));
             }

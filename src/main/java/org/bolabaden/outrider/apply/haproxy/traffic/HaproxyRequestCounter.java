@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.haproxy.desired.AuxiliaryBackendNames;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceDerivedBackendNames;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.TrafficTotals;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyStats;
-import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.observe.ProxyCounterTotals;
 import org.bolabaden.outrider.support.observe.RequestCounts;
@@ -33,7 +33,7 @@ public final class HaproxyRequestCounter {
     private static final long SECOND = 1_000_000_000;
 
     private final RuntimeSocket socket;
-    private final RuntimeApplier applier;
+    private final HaproxyPlanApplier applier;
     private final long started = System.nanoTime();
 
     // The fields from here on are guarded by this object's lock.
@@ -51,7 +51,7 @@ public final class HaproxyRequestCounter {
      */
     public record OfService(RequestCounts grown, boolean http, long sessions) {}
 
-    public HaproxyRequestCounter(RuntimeSocket socket, RuntimeApplier applier) {
+    public HaproxyRequestCounter(RuntimeSocket socket, HaproxyPlanApplier applier) {
         this.socket = socket;
         this.applier = applier;
     }
@@ -130,7 +130,7 @@ public final class HaproxyRequestCounter {
     private static OfService of(String backend, TrafficTotals totals, Map<String, RequestCounts> grown) {
         RequestCounts sum = grown.isEmpty()
                 ? RequestCounts.NONE
-                : AuxiliaryBackendNames.forClients(backend)
+                : ServiceDerivedBackendNames.forClients(backend)
                         .map(name -> grown.getOrDefault(name, RequestCounts.NONE))
                         .reduce(RequestCounts.NONE, RequestCounts::plus);
         return new OfService(totals.timed(sum), totals.http(), totals.sessions());

@@ -10,11 +10,11 @@ import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.apply.haproxy.sync.DryRunChanges;
 import org.bolabaden.outrider.apply.haproxy.sync.DryRunCommands;
-import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
 import org.bolabaden.outrider.apply.haproxy.sync.SharedHaproxyPoll;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.support.observe.AlignedTicks;
+import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
@@ -28,7 +28,7 @@ import org.bolabaden.outrider.support.observe.ResponseCounts;
  * as the quicker of the last two readings took, and at least 100 ms. Once no counter has moved for ten readings, it is
  * at least half a second.
  *
- * <p>Each reading also tells which worker answers, which spares the {@link RuntimeApplier} its own question. The reading that is nearest
+ * <p>Each reading also tells which worker answers, which spares the {@link HaproxyPlanApplier} its own question. The reading that is nearest
  * to the applier's periodic pass is a {@link SharedHaproxyPoll}.
  */
 public final class PassiveChecks implements Stage {
@@ -42,8 +42,8 @@ public final class PassiveChecks implements Stage {
     private static final Duration LAST_READING = Duration.ofSeconds(2);
 
     private final CounterReader reader;
-    private final RuntimeApplier applier;
-    private final TrafficListener listener;
+    private final HaproxyPlanApplier applier;
+    private final TrafficCountersListener listener;
     private final BackendResponseCounter responses;
     private final TriggeredCheckRateLimiter limit = new TriggeredCheckRateLimiter();
     private final DryRunObserver observer = new DryRunObserver();
@@ -58,7 +58,7 @@ public final class PassiveChecks implements Stage {
      *
      * @param applier knows whether HAProxy answers, and which backend each server stands for
      */
-    public PassiveChecks(RuntimeSocket socket, RuntimeApplier applier, TrafficListener listener, EventSink events) {
+    public PassiveChecks(RuntimeSocket socket, HaproxyPlanApplier applier, TrafficCountersListener listener, EventSink events) {
         this.reader = new CounterReader(socket);
         this.applier = applier;
         this.listener = listener;
@@ -99,7 +99,7 @@ public final class PassiveChecks implements Stage {
         int share = observer.awaitsConfirmation() ? SHARE_WHILE_TIMING : SHARE;
         pause = Math.clamp(quicker * share, unmoved < IDLE_READINGS ? SHORTEST_PAUSE : IDLE_PAUSE, LONGEST_PAUSE);
         applier.workerWatch().saw(pause <= IDLE_PAUSE ? answering : Optional.empty());
-        return pause == IDLE_PAUSE ? AlignedTicks.pause(Duration.ofNanos(pause)) : Duration.ofNanos(pause);
+        return pause == IDLE_PAUSE ? TimerCoalescer.pause(Duration.ofNanos(pause)) : Duration.ofNanos(pause);
     }
 
     private Optional<WorkerInfo> look(long now) throws IOException {

@@ -31,7 +31,7 @@ public record ValidateCommand(ProcessRunner commands, Duration limit) {
         Map<String, String> environment = Map.of(
                 "OUTRIDER_CANDIDATE", candidate.file().toString(),
                 "OUTRIDER_OUTPUT", template.output().toString());
-        String name = "validate (" + MissingPrograms.program(template.validate()) + ")";
+        String name = "validate (" + MissingExecutableCheck.program(template.validate()) + ")";
         return switch (commands.run(words(template, candidate.file()), environment, limit)) {
             case ProcessRunner.Result.Ended ended when ended.exit() == 0 -> new ValidateResult.Passed();
             case ProcessRunner.Result.Ended ended ->
@@ -53,7 +53,7 @@ public record ValidateCommand(ProcessRunner commands, Duration limit) {
      * other messages.
      */
     public static String reason(List<String> words, ProcessRunner.Result.NotStarted not) {
-        return not.reason().replace(words.getFirst(), MissingPrograms.program(words));
+        return not.reason().replace(words.getFirst(), MissingExecutableCheck.program(words));
     }
 
     /**

@@ -62,10 +62,10 @@ final class ParsedTemplate {
 
     private Engine engine(RenderLimits limits, Optional<ServiceFragmentCache> kept) {
         EngineBuilder builder = Engine.builder().addDefaults();
-        builder.addSectionHelper(new RenderLimitedSectionFactory(
+        builder.addSectionHelper(new LimitEnforcingSectionFactory(
                 new LoopSectionHelper.Factory(), context -> LoopSection.of(budget, kept, context)));
-        builder.addSectionHelper(RenderLimitedSectionFactory.nested(new IncludeSyntax(files), budget));
-        builder.addSectionHelper(RenderLimitedSectionFactory.nested(new EvalSectionHelper.Factory(), budget));
+        builder.addSectionHelper(LimitEnforcingSectionFactory.nested(new IncludeSyntax(files), budget));
+        builder.addSectionHelper(LimitEnforcingSectionFactory.nested(new EvalSectionHelper.Factory(), budget));
         builder.addLocator(files);
         builder.addValueResolver(new TemplateVariableLookup());
         ValueResolver methods = new ReflectionValueResolver();

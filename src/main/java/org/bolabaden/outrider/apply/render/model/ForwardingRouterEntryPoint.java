@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.render.model;
 
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 
 /**
@@ -15,7 +15,7 @@ record ForwardingRouterEntryPoint(String entryPoint, boolean tls) {
 
     /** Finds the entry point for that scheme; empty if this node has none. Until Traefik was read, it has the usual name. */
     static Optional<ForwardingRouterEntryPoint> of(
-            EntryPointScheme scheme, EntryPoints here, NodeSettings.Traefik settings) {
+            EntryPointScheme scheme, TraefikEntryPointNames here, NodeSettings.Traefik settings) {
         boolean secure = scheme == EntryPointScheme.HTTPS;
         Optional<String> usual = here.isKnown() ? Optional.empty() : Optional.of(secure ? "websecure" : "web");
         // The settings come first: after a restart, the stored name may be one that Traefik no longer has.

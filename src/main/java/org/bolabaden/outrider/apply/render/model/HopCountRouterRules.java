@@ -7,16 +7,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
-import org.bolabaden.outrider.config.registry.routes.HopHeaders;
-import org.bolabaden.outrider.config.registry.routes.HopSecret;
-import org.bolabaden.outrider.config.registry.routes.HopSecrets;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
+import org.bolabaden.outrider.config.registry.routes.TrustedForwardingSecrets;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
- * The rules of the routers for one discovered route, by the {@link HopHeaders} that a request has made. Each request that the
+ * The rules of the routers for one discovered route, by the {@link NodeForwardingHeaders} that a request has made. Each request that the
  * route takes matches exactly one of {@link #first}, {@link #second} and {@link #last}, whatever a visitor writes into
  * the headers.
  *
@@ -41,10 +41,10 @@ public record HopCountRouterRules(
         ClientIpRequirements terms,
         Optional<RouteForwardingPlan.Guard> guard,
         List<String> peers,
-        HopSecrets marks,
-        Optional<HopSecret> inTurn) {
-    static final String ONCE = header(HopHeaders.HEADER, HopHeaders.FIRST);
-    static final String TWICE = header(HopHeaders.HEADER, HopHeaders.LAST);
+        TrustedForwardingSecrets marks,
+        Optional<NodeForwardingSecret> inTurn) {
+    static final String ONCE = header(NodeForwardingHeaders.HEADER, NodeForwardingHeaders.FIRST);
+    static final String TWICE = header(NodeForwardingHeaders.HEADER, NodeForwardingHeaders.LAST);
     private static final String HOPPED = "(" + ONCE + " || " + TWICE + ")";
 
     public HopCountRouterRules {
@@ -82,8 +82,8 @@ public record HopCountRouterRules(
      * its copy has stopped, and knows so before this node does. Sent back, they would have no hop left, and get 418.
      */
     private Optional<String> handedOver() {
-        return inTurn.map(mark -> "(" + header(HopHeaders.MARK, mark.header())
-                + (peers.isEmpty() ? "" : " || (" + header(HopHeaders.NODE, mark.tag()) + " && " + from(peers) + ")")
+        return inTurn.map(mark -> "(" + header(NodeForwardingHeaders.MARK, mark.header())
+                + (peers.isEmpty() ? "" : " || (" + header(NodeForwardingHeaders.NODE, mark.tag()) + " && " + from(peers) + ")")
                 + ")");
     }
 
@@ -104,7 +104,7 @@ public record HopCountRouterRules(
         }
         return last() + " && !"
                 + any(Stream.concat(
-                        marks.all().stream().map(mark -> header(HopHeaders.MARK, mark.header())), fromPeers()));
+                        marks.all().stream().map(mark -> header(NodeForwardingHeaders.MARK, mark.header())), fromPeers()));
     }
 
     /** Returns the route's Traefik rule, narrowed to exclude the requests that belong to other routes. */
@@ -117,7 +117,7 @@ public record HopCountRouterRules(
     }
 
     /**
-     * The host for which a request's hops are counted, sent in the header {@link HopHeaders#FOR}. It is empty for a pattern, and if several
+     * The host for which a request's hops are counted, sent in the header {@link NodeForwardingHeaders#FOR}. It is empty for a pattern, and if several
      * hosts share the routers, which then remove the header.
      */
     public String host() {
@@ -130,22 +130,22 @@ public record HopCountRouterRules(
      */
     private String counted() {
         String named = !host().isEmpty()
-                ? header(HopHeaders.FOR, host())
+                ? header(NodeForwardingHeaders.FOR, host())
                 : hosts.stream()
                         .map(HostNameOrWildcard::new)
                         .map(one -> (one.isPattern() ? ".+[.]" : "") + ProxyConfigQuoting.regex(one.domain()))
-                        .collect(Collectors.joining("|", "HeaderRegexp(`" + HopHeaders.FOR + "`, `^(", ")$`)"));
-        return "(" + named + " || !HeaderRegexp(`" + HopHeaders.FOR + "`, `.`))"
+                        .collect(Collectors.joining("|", "HeaderRegexp(`" + NodeForwardingHeaders.FOR + "`, `^(", ")$`)"));
+        return "(" + named + " || !HeaderRegexp(`" + NodeForwardingHeaders.FOR + "`, `.`))"
                 + (marks.areWhole() ? " && " + fromNode() : "");
     }
 
     /** Returns the Traefik condition that a request has some node's mark, or the tag or the address of a known node. */
     private String fromNode() {
-        String tags = marks.all().stream().map(HopSecret::tag).collect(Collectors.joining("|"));
+        String tags = marks.all().stream().map(NodeForwardingSecret::tag).collect(Collectors.joining("|"));
         return any(Stream.concat(
                 Stream.of(
-                        "HeaderRegexp(`" + HopHeaders.MARK + "`, `^" + HopHeaders.MARK_PREFIX + "`)",
-                        "HeaderRegexp(`" + HopHeaders.NODE + "`, `^(" + tags + ")$`)"),
+                        "HeaderRegexp(`" + NodeForwardingHeaders.MARK + "`, `^" + NodeForwardingHeaders.MARK_PREFIX + "`)",
+                        "HeaderRegexp(`" + NodeForwardingHeaders.NODE + "`, `^(" + tags + ")$`)"),
                 fromPeers()));
     }
 
@@ -171,9 +171,9 @@ public record HopCountRouterRules(
                 .toList();
         return Stream.of(
                         byHeaders(wanted),
-                        header(HopHeaders.LIST, HopHeaders.OF_NODE),
-                        "(" + header(HopHeaders.LIST, HopHeaders.OF_VISITOR) + " && !" + from(notPublic) + ")",
-                        "(" + header(HopHeaders.LIST, HopHeaders.OF_PRIVATE)
+                        header(NodeForwardingHeaders.LIST, NodeForwardingHeaders.OF_NODE),
+                        "(" + header(NodeForwardingHeaders.LIST, NodeForwardingHeaders.OF_VISITOR) + " && !" + from(notPublic) + ")",
+                        "(" + header(NodeForwardingHeaders.LIST, NodeForwardingHeaders.OF_PRIVATE)
                                 + (peers.isEmpty() ? "" : " && !" + from(peers)) + ")")
                 .distinct()
                 .collect(Collectors.joining(" || ", "(", ")"));
@@ -181,8 +181,8 @@ public record HopCountRouterRules(
 
     private String byHeaders(ClientIpRequirements wanted) {
         String ticket = wanted.ticket().isEmpty()
-                ? "!HeaderRegexp(`" + HopHeaders.LIST + "`, `.`)"
-                : header(HopHeaders.LIST, wanted.ticket());
+                ? "!HeaderRegexp(`" + NodeForwardingHeaders.LIST + "`, `.`)"
+                : header(NodeForwardingHeaders.LIST, wanted.ticket());
         return wanted.forwarded() && !peers.isEmpty() ? "(" + ticket + " && " + from(peers) + ")" : ticket;
     }
 

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.HopHeaders;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -129,7 +129,7 @@ record MaintenanceModelFactory(
                                 variant.except().stream()));
         return ForwardingRouterEntryPoint.of(variant.scheme(), route.here(), settings.traefik())
                 .map(at -> {
-                    HostRuleStyleSelector.OfRoute tls = beside.forms()
+                    HostMatcherSyntaxSelector.OfRoute tls = beside.forms()
                             .ofRoute(
                                     route.host(),
                                     variant,
@@ -232,7 +232,7 @@ record MaintenanceModelFactory(
     /** The nodes' checks still reach the containers, so that the site opens with the copies that work. */
     private Optional<String> checks() {
         return plan.forwarding().marks().all().stream()
-                .map(mark -> HopCountRouterRules.header(HopHeaders.MARK, mark.header()))
+                .map(mark -> HopCountRouterRules.header(NodeForwardingHeaders.MARK, mark.header()))
                 .reduce((one, other) -> one + " || " + other)
                 .map(marked ->
                         HopCountRouterRules.TWICE + " && HeaderRegexp(`User-Agent`, `^outrider/`) && (" + marked + ")");

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.render.model;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.routes.HopHeaders;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 
 /**
@@ -42,7 +42,7 @@ public record PeerForwardingRouter(
         String entryPoint,
         boolean tls,
         String options,
-        HostRuleStyle form,
+        TlsHostMatcherSyntax form,
         String serverName,
         String ca,
         String to,
@@ -123,7 +123,7 @@ public record PeerForwardingRouter(
 
     /** The header value that tells the next node how the visitor's address was handled; empty if none is sent. */
     public String list() {
-        return to.isEmpty() ? HopHeaders.list(allowed()) : HopHeaders.OF_VISITOR;
+        return to.isEmpty() ? NodeForwardingHeaders.list(allowed()) : NodeForwardingHeaders.OF_VISITOR;
     }
 
     /**
@@ -199,6 +199,6 @@ public record PeerForwardingRouter(
     }
 
     private static String by(String ticket) {
-        return HopCountRouterRules.header(HopHeaders.LIST, ticket);
+        return HopCountRouterRules.header(NodeForwardingHeaders.LIST, ticket);
     }
 }

@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import org.bolabaden.outrider.config.registry.ActiveReplicaChoice;
+import org.bolabaden.outrider.config.registry.ElectedActiveReplica;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
-import org.bolabaden.outrider.config.registry.routes.HopSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 
@@ -34,7 +34,7 @@ final class PeerForwardingRouterFactory {
     private final NodeForwardingConfig forwarding;
     private final NodeSettings.Traefik settings;
     private final Set<String> takenNames;
-    private final HostRuleStyleSelector forms;
+    private final HostMatcherSyntaxSelector forms;
     private final GoneServices gone;
 
     private PeerForwardingRouterFactory(Plan plan, NodeSettings.Traefik settings, TraefikRouterPlan beside) {
@@ -160,7 +160,7 @@ final class PeerForwardingRouterFactory {
                         || (isOutOfTurn(plan) && plan.service().hasLocal()));
         boolean dead = areDead(others);
         boolean onlyHere = variant.edges().isEmpty() && !hasLostAllCopies(plan);
-        HostRuleStyleSelector.OfRoute tls =
+        HostMatcherSyntaxSelector.OfRoute tls =
                 forms.ofRoute(route.host(), variant, entryPoint, onlyHere, settings.certificateResolver());
         return new PeerForwardingRouter(
                 untaken(name(plan.service(), route, variant)),
@@ -207,18 +207,18 @@ final class PeerForwardingRouterFactory {
             boolean dead) {
         Service service = plan.service();
         String pool = service.name().value().equals(route.host().text())
-                ? HopBackendNames.byHost(variant.scheme())
-                : HopBackendNames.ofPool(service.name(), variant.scheme());
+                ? NodeForwardingBackendNames.byHost(variant.scheme())
+                : NodeForwardingBackendNames.ofPool(service.name(), variant.scheme());
         NodeName first = service.turn()
-                .flatMap(ActiveReplicaChoice::node)
+                .flatMap(ElectedActiveReplica::node)
                 .filter(variant.edges()::containsKey)
                 .or(() -> others(plan, variant).stream()
                         .filter(server -> service.copies().standsIn() && isUp(server))
                         .map(server -> server.backend().node())
                         .findFirst())
                 .orElseGet(() -> variant.edges().keySet().iterator().next());
-        String node = HopBackendNames.ofNode(first, variant.scheme(), route.http2());
-        return HopBackendNames.request(listener.key(), dead ? HopBackendNames.whileDead(node) : node, pool);
+        String node = NodeForwardingBackendNames.ofNode(first, variant.scheme(), route.http2());
+        return NodeForwardingBackendNames.request(listener.key(), dead ? NodeForwardingBackendNames.whileDead(node) : node, pool);
     }
 
     /**
@@ -242,7 +242,7 @@ final class PeerForwardingRouterFactory {
     }
 
     /** Returns the mark of the node whose copy serves, if the copies serve one at a time and this node has one. */
-    private Optional<HopSecret> inTurn(ServicePlan plan, List<ServerPlan> others) {
+    private Optional<NodeForwardingSecret> inTurn(ServicePlan plan, List<ServerPlan> others) {
         if (!plan.service().copies().takesTurns() || !plan.service().hasLocal()) {
             return Optional.empty();
         }

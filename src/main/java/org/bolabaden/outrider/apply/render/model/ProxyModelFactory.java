@@ -76,7 +76,7 @@ final class ProxyModelFactory {
     static TraefikModel traefik(NodeSettings settings, TraefikRouterPlan routers, Plan plan) {
         Optional<TraefikVersion> version = settings.traefik().version().or(routers::version);
         NodeSettings.Traefik traefik = settings.traefik();
-        CatchAllHostScope catchAll = CatchAllHostScope.of(traefik, routers, plan);
+        CatchAllHostFilter catchAll = CatchAllHostFilter.of(traefik, routers, plan);
         return new TraefikModel(
                 traefik.httpEntryPoint().orElse(""),
                 traefik.httpsEntryPoint().orElse(""),

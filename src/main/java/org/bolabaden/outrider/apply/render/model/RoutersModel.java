@@ -36,8 +36,8 @@ public record RoutersModel(
         @Nullable ProtectedPathDenyRouters refusal,
         String twinEntryPoint,
         int directPriority,
-        HostRuleStyle form,
-        HostRuleStyle directForm)
+        TlsHostMatcherSyntax form,
+        TlsHostMatcherSyntax directForm)
         implements DocumentedTemplateType {
     public RoutersModel {
         middlewares = List.copyOf(middlewares);
@@ -96,7 +96,7 @@ public record RoutersModel(
                 null,
                 "",
                 0,
-                HostRuleStyle.BY_NAME,
-                HostRuleStyle.BY_NAME);
+                TlsHostMatcherSyntax.BY_NAME,
+                TlsHostMatcherSyntax.BY_NAME);
     }
 }

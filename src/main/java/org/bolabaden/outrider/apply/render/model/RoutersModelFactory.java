@@ -43,7 +43,7 @@ record RoutersModelFactory(NodeSettings.Traefik settings, TraefikRouterPlan rout
                 form(service, planned, List.of(directHost), settings.certificateResolver()));
     }
 
-    private HostRuleStyle form(
+    private TlsHostMatcherSyntax form(
             Service service, TraefikRouterPlan.OfService planned, List<String> hosts, Optional<String> resolver) {
         String options = service.site().entrance().options().orElse(planned.tlsOptions());
         return routers.forms().ofService(hosts, options, settings, resolver);

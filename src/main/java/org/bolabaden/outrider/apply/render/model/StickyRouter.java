@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.render.model;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 
@@ -33,16 +33,16 @@ public record StickyRouter(int priority, String ownCookie, String to) {
         }
         // Until HAProxy has loaded the route's backend, a twin's node serves.
         String meanwhile =
-                HopBackendNames.ofNode(variant.edges().keySet().iterator().next(), variant.scheme(), route.http2());
+                NodeForwardingBackendNames.ofNode(variant.edges().keySet().iterator().next(), variant.scheme(), route.http2());
         return listener.own(variant.scheme())
                 .map(own -> new StickyRouter(
                         variant.above().getAsInt(),
-                        HopModelFactory.cookieName(service, route, variant) + "="
-                                + HopModelFactory.cookieValue(own, route.http2()),
-                        HopBackendNames.request(
+                        PeerHopModelFactory.cookieName(service, route, variant) + "="
+                                + PeerHopModelFactory.cookieValue(own, route.http2()),
+                        NodeForwardingBackendNames.request(
                                 listener.key(),
                                 meanwhile,
-                                HopBackendNames.ofSessions(service.name(), variant.scheme()))))
+                                NodeForwardingBackendNames.ofSessions(service.name(), variant.scheme()))))
                 .orElse(NONE);
     }
 

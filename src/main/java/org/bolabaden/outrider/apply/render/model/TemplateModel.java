@@ -87,8 +87,8 @@ public record TemplateModel(
     }
 
     /** The site settings of all services together. */
-    public CombinedSiteSettings sites() {
-        return new CombinedSiteSettings(http, tcp);
+    public CrossServiceSiteSettings sites() {
+        return new CrossServiceSiteSettings(http, tcp);
     }
 
     /** Returns the model with this machine's support for IPv6, and with what is kept from the previous file. */

@@ -188,7 +188,7 @@ public final class TemplateModelBuilder {
                 http,
                 tcp,
                 edges,
-                HopModelFactory.of(plan, settings.traefik(), routers),
+                PeerHopModelFactory.of(plan, settings.traefik(), routers),
                 new MaintenanceModelFactory(plan, settings, routers, models.rules, http).model());
     }
 

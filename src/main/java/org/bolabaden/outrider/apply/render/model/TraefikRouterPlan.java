@@ -42,7 +42,7 @@ public record TraefikRouterPlan(
         List<String> secureEntryPoints,
         Set<String> takenNames,
         Map<ServiceName, String> twins,
-        HostRuleStyleSelector forms) {
+        HostMatcherSyntaxSelector forms) {
     /** The priority of a guarded path's routers. It is the highest that a Traefik for 32 bits accepts. */
     public static final int ABOVE_LABELS = Integer.MAX_VALUE - 1_000;
 
@@ -65,7 +65,7 @@ public record TraefikRouterPlan(
             List.of(),
             Set.of(),
             Map.of(),
-            HostRuleStyleSelector.UNKNOWN);
+            HostMatcherSyntaxSelector.UNKNOWN);
 
     public TraefikRouterPlan {
         services = Map.copyOf(services);

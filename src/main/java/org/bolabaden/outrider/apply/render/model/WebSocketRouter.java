@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.render.model;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 
@@ -26,10 +26,10 @@ public record WebSocketRouter(int priority, String url, String to) {
                         .map(own -> new WebSocketRouter(
                                 variant.above().getAsInt(),
                                 listener.url().toString(),
-                                HopBackendNames.request(
+                                NodeForwardingBackendNames.request(
                                         listener.key(),
-                                        HopBackendNames.ofNode(own.node(), own.scheme(), false),
-                                        HopBackendNames.ofWebSockets(service.name(), own.scheme())))))
+                                        NodeForwardingBackendNames.ofNode(own.node(), own.scheme(), false),
+                                        NodeForwardingBackendNames.ofWebSockets(service.name(), own.scheme())))))
                 .orElse(NONE);
     }
 

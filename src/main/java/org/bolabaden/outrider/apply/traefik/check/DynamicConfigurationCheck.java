@@ -39,18 +39,18 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
 
     private static final List<String> UNNAMED_TLS = List.of("certificates", "stores");
 
-    private final Supplier<TraefikDialect> dialect;
+    private final Supplier<TraefikVersionAndSyntax> dialect;
     private final Supplier<Set<String>> named;
     private volatile Optional<Passed> passed = Optional.empty();
 
     /** A text of the built-in template that passed the check, and the other inputs on which that result depended. */
     private record Passed(String text, Surroundings surroundings) {}
 
-    private record Surroundings(Path output, TraefikDialect dialect, Set<String> named, ProviderDirectory siblings) {}
+    private record Surroundings(Path output, TraefikVersionAndSyntax dialect, Set<String> named, ProviderDirectory siblings) {}
 
     /** Creates a check for a Traefik of unknown version. */
     public DynamicConfigurationCheck() {
-        this(() -> TraefikDialect.USUAL, Set::of);
+        this(() -> TraefikVersionAndSyntax.USUAL, Set::of);
     }
 
     /**
@@ -60,7 +60,7 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
      * @param named middlewares that the configuration names. If one is missing, Traefik leaves out only that router,
      *     which is reported elsewhere
      */
-    public DynamicConfigurationCheck(Supplier<TraefikDialect> dialect, Supplier<Set<String>> named) {
+    public DynamicConfigurationCheck(Supplier<TraefikVersionAndSyntax> dialect, Supplier<Set<String>> named) {
         this.dialect = dialect;
         this.named = named;
     }
@@ -109,7 +109,7 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
             DynamicConfigFile.read(output, candidate.text(), own).ifPresent(readable::add);
         }
         boolean allRead = readable.size() == ours.size();
-        TraefikDialect currentDialect = dialect.get();
+        TraefikVersionAndSyntax currentDialect = dialect.get();
         for (DynamicConfigFile file : readable) {
             FileFindings own = findings.getOrDefault(file.path(), new FileFindings(file.path()));
             ValueTypeCheck.check(file.root(), currentDialect.version(), own);
@@ -127,19 +127,19 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
     }
 
     /**
-     * Checks an {@code AuxiliaryRouterFile}. Its names are Outrider's own and it refers to no other file, so it is read alone. Its maker has
+     * Checks an {@code OutriderOwnedRouterFile}. Its names are Outrider's own and it refers to no other file, so it is read alone. Its maker has
      * chosen the rule syntax of the running Traefik, so either syntax passes.
      */
     public static List<String> problemsOfOwn(Path file, String text) {
-        List<String> problems = problemsAlone(file, text, TraefikDialect.USUAL);
+        List<String> problems = problemsAlone(file, text, TraefikVersionAndSyntax.USUAL);
         return problems.isEmpty()
-                        || problemsAlone(file, text, new TraefikDialect(TraefikDialect.USUAL.version(), true))
+                        || problemsAlone(file, text, new TraefikVersionAndSyntax(TraefikVersionAndSyntax.USUAL.version(), true))
                                 .isEmpty()
                 ? List.of()
                 : problems;
     }
 
-    private static List<String> problemsAlone(Path file, String text, TraefikDialect dialect) {
+    private static List<String> problemsAlone(Path file, String text, TraefikVersionAndSyntax dialect) {
         FileFindings findings = new FileFindings(file);
         DynamicConfigFile.read(file, text, findings).ifPresent(read -> {
             ValueTypeCheck.check(read.root(), dialect.version(), findings);
@@ -192,7 +192,7 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
             DynamicConfigFile file,
             ProviderDirectory siblings,
             boolean complete,
-            TraefikDialect dialect,
+            TraefikVersionAndSyntax dialect,
             FileFindings findings) {
         List<DynamicConfigFile> all = new ArrayList<>(List.of(file));
         all.addAll(siblings.files());

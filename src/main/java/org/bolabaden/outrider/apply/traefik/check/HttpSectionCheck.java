@@ -26,9 +26,9 @@ final class HttpSectionCheck {
     private final ProviderDefinitionIndex definitions;
     private final FileFindings findings;
     private final UndefinedReferenceCheck references;
-    private final TraefikDialect dialect;
+    private final TraefikVersionAndSyntax dialect;
 
-    private HttpSectionCheck(ProviderDefinitionIndex definitions, TraefikDialect dialect, FileFindings findings) {
+    private HttpSectionCheck(ProviderDefinitionIndex definitions, TraefikVersionAndSyntax dialect, FileFindings findings) {
         this.dialect = dialect;
         this.definitions = definitions;
         this.findings = findings;
@@ -39,7 +39,7 @@ final class HttpSectionCheck {
             DynamicConfigFile file,
             ProviderDefinitionIndex definitions,
             Set<String> parents,
-            TraefikDialect dialect,
+            TraefikVersionAndSyntax dialect,
             FileFindings findings) {
         HttpSectionCheck check = new HttpSectionCheck(definitions, dialect, findings);
         each(file, ConfigElementKind.HTTP_ROUTER, (name, line, router) -> check.router(name, line, router, parents));
@@ -101,14 +101,14 @@ final class HttpSectionCheck {
             return;
         }
         service.table("loadBalancer").ifPresent(balancer -> loadBalancer(what, line, balancer));
-        for (ServiceChildren.Child child : ServiceChildren.of(service)) {
+        for (ChildServiceReferences.Child child : ChildServiceReferences.of(service)) {
             references.resolve(what, child.name(), ConfigElementKind.HTTP_SERVICE);
         }
         if (service.table("loadBalancer").isEmpty()
-                && ServiceChildren.of(service).isEmpty()) {
+                && ChildServiceReferences.of(service).isEmpty()) {
             findings.add(line, what + " has no service to send requests to");
         }
-        new ServiceChildren(definitions).faults(name, service).forEach(fault -> findings.add(line, what + " " + fault));
+        new ChildServiceReferences(definitions).faults(name, service).forEach(fault -> findings.add(line, what + " " + fault));
     }
 
     private void loadBalancer(String what, int line, Table balancer) {

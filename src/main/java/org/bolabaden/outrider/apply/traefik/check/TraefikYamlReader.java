@@ -10,7 +10,7 @@ import org.bolabaden.outrider.apply.traefik.check.YamlValue.Nothing;
 import org.bolabaden.outrider.apply.traefik.check.YamlValue.Scalar;
 import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
 import org.bolabaden.outrider.config.registry.yaml.ParserMessageRedactor;
-import org.bolabaden.outrider.config.registry.yaml.YamlComposer;
+import org.bolabaden.outrider.config.registry.yaml.BoundedYamlParser;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -18,7 +18,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /** Reads a file as Traefik's own YAML reader does, and says where Traefik would refuse it. */
-record TraefikYamlReader(FileFindings findings) implements YamlComposer.Builder<YamlValue> {
+record TraefikYamlReader(FileFindings findings) implements BoundedYamlParser.Builder<YamlValue> {
     // A service takes some 100 YAML values, so this limit has room for the largest registry.
     private static final int MAX_VALUES = 1_000_000;
 
@@ -28,7 +28,7 @@ record TraefikYamlReader(FileFindings findings) implements YamlComposer.Builder<
      */
     static Optional<Table> read(String text, FileFindings findings) {
         try {
-            YamlValue root = new YamlComposer<>(text, new CoreSchema(), MAX_VALUES, new TraefikYamlReader(findings))
+            YamlValue root = new BoundedYamlParser<>(text, new CoreSchema(), MAX_VALUES, new TraefikYamlReader(findings))
                     .document()
                     .orElse(new Nothing(1));
             if (root instanceof Items || root instanceof Scalar) {
@@ -36,7 +36,7 @@ record TraefikYamlReader(FileFindings findings) implements YamlComposer.Builder<
                 return Optional.empty();
             }
             return Optional.of(root instanceof Table table ? table : new Table(1, Map.of()));
-        } catch (YamlComposer.RefusedException refused) {
+        } catch (BoundedYamlParser.RefusedException refused) {
             findings.add(line(refused), refused.getProblem());
         } catch (MarkedYamlEngineException malformed) {
             findings.add(line(malformed), "not valid YAML: " + ParserMessageRedactor.of(malformed.getProblem()));
@@ -65,9 +65,9 @@ record TraefikYamlReader(FileFindings findings) implements YamlComposer.Builder<
     }
 
     @Override
-    public YamlValue mapping(Mark at, List<YamlComposer.Pair<YamlValue>> pairs, List<YamlValue> merged, Tag tag) {
+    public YamlValue mapping(Mark at, List<BoundedYamlParser.Pair<YamlValue>> pairs, List<YamlValue> merged, Tag tag) {
         Map<String, Entry> entries = LinkedHashMap.newLinkedHashMap(pairs.size());
-        for (YamlComposer.Pair<YamlValue> pair : pairs) {
+        for (BoundedYamlParser.Pair<YamlValue> pair : pairs) {
             if (!(pair.key() instanceof Scalar key)) {
                 findings.add(pair.key().line(), "a key is not text, expected a name");
             } else if (!pair.named()) {

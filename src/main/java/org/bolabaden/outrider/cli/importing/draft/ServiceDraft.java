@@ -9,11 +9,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.cfg.ConvertedHealthCheckBuilder;
+import org.bolabaden.outrider.apply.haproxy.cfg.HealthCheckYamlBuilder;
 import org.bolabaden.outrider.config.registry.values.Weight;
 
 /** A service for services.yaml while the import builds it from the user's files. */
-public final class ServiceDraft implements ImportResult, ConvertedHealthCheckBuilder {
+public final class ServiceDraft implements ImportResult, HealthCheckYamlBuilder {
     /** An allow with this range alone lets no client in. */
     public static final String NO_CLIENT = "0.0.0.0/32";
 
@@ -105,7 +105,7 @@ public final class ServiceDraft implements ImportResult, ConvertedHealthCheckBui
 
     /** Sets a header. If its value may be a secret, only a note is added, so that the value is not printed. */
     public void header(String key, String header, String value) {
-        if (!value.isEmpty() && ConvertedHealthCheckBuilder.maybeSecret(header)) {
+        if (!value.isEmpty() && HealthCheckYamlBuilder.maybeSecret(header)) {
             notes.add("add " + header + " to " + key + " by hand: its value may be a secret, so it was not copied");
         } else {
             mapping(key).put(header, value);

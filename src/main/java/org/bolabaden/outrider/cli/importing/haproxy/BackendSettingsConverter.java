@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.bolabaden.outrider.apply.haproxy.cfg.HealthCheckConverter;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
-import org.bolabaden.outrider.apply.haproxy.cfg.UnhandledLines;
+import org.bolabaden.outrider.apply.haproxy.cfg.UnimportedConfigLines;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
 
 /** Converts the settings of a backend of haproxy.cfg into keys of services.yaml. Pure. */
@@ -31,7 +31,7 @@ final class BackendSettingsConverter {
      *
      * @param http whether the frontend speaks HTTP
      */
-    static ServiceDraft take(ProxySection section, UnhandledLines lines, boolean http) {
+    static ServiceDraft take(ProxySection section, UnimportedConfigLines lines, boolean http) {
         BackendSettingsConverter keys = new BackendSettingsConverter();
         Optional<Line> server = lines.takeLast("timeout server \\S+");
         Optional<Line> tunnel = lines.takeLast("timeout tunnel \\S+");

@@ -33,7 +33,7 @@ final class FrontendConverter {
 
     private final String file;
     private final FrontendPortGroup entrance;
-    private final Map<List<String>, CandidateService> services = new LinkedHashMap<>();
+    private final Map<List<String>, ServiceImportCandidate> services = new LinkedHashMap<>();
     private final Set<String> unserved = new LinkedHashSet<>();
 
     private FrontendConverter(String file, FrontendPortGroup entrance) {
@@ -52,7 +52,7 @@ final class FrontendConverter {
                     + " paths, which is too many at once: import it in parts"));
         }
         Map<String, List<String>> samplePaths = SamplePaths.of(pathTests);
-        SampleHosts.of(hostTests).forEach((host, names) -> {
+        SampleHostnames.of(hostTests).forEach((host, names) -> {
             Map<String, Function<String, RequestSimulationResult>> fates = new LinkedHashMap<>();
             names.forEach(name -> fates.put(name, entrance.of(name)));
             samplePaths.forEach((path, samples) -> made.add(place(host, path, fates, samples)));
@@ -61,21 +61,21 @@ final class FrontendConverter {
                 .toList();
     }
 
-    private static CandidateService place(
+    private static ServiceImportCandidate place(
             String host,
             String path,
             Map<String, Function<String, RequestSimulationResult>> fates,
             List<String> samples) {
         RequestSimulationResult main = Objects.requireNonNull(fates.get(host)).apply(samples.getFirst());
-        CandidateService place = new CandidateService(host, path, main, main.copy());
+        ServiceImportCandidate place = new ServiceImportCandidate(host, path, main, main.copy());
         fates.forEach((name, ofPath) -> samples.forEach(
                 sample -> place.alsoGets(name.equals(host) ? sample : "the hosts " + name, ofPath.apply(sample))));
         return place;
     }
 
-    private void add(CandidateService place) {
+    private void add(ServiceImportCandidate place) {
         RequestSimulationResult fate = place.fate();
-        Optional<CandidateService> wider = SampleHosts.wider(place.host())
+        Optional<ServiceImportCandidate> wider = SampleHostnames.wider(place.host())
                 .flatMap(host -> SamplePaths.wider(place.path()).map(path -> services.get(List.of(host, path))))
                 .filter(Objects::nonNull)
                 .findFirst();
@@ -96,7 +96,7 @@ final class FrontendConverter {
      * treats their requests alike.
      */
     private Stream<ImportResult> drafts() {
-        Collection<List<CandidateService>> ofHosts = grouped(
+        Collection<List<ServiceImportCandidate>> ofHosts = grouped(
                 services.values().stream(),
                 one -> List.of(one.host(), one.path().isEmpty(), alike(one)));
         return grouped(
@@ -116,14 +116,14 @@ final class FrontendConverter {
                                         paths(hosts.getFirst()))));
     }
 
-    private static List<Object> alike(CandidateService place) {
+    private static List<Object> alike(ServiceImportCandidate place) {
         ServiceDraft draft = place.fate().draft();
         return List.of(place.fate().line(), draft.keys, draft.backends, draft.notes);
     }
 
-    private static List<String> paths(List<CandidateService> places) {
+    private static List<String> paths(List<ServiceImportCandidate> places) {
         return places.stream()
-                .map(CandidateService::path)
+                .map(ServiceImportCandidate::path)
                 .filter(path -> !path.isEmpty())
                 .map(path -> path.equals("$") ? "/$" : path)
                 .toList();

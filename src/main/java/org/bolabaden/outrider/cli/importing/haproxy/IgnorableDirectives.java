@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
-import org.bolabaden.outrider.apply.haproxy.cfg.UnhandledLines;
+import org.bolabaden.outrider.apply.haproxy.cfg.UnimportedConfigLines;
 
 /**
  * The lines of a haproxy.cfg that decide neither which clients get in nor which application answers. Every other line
@@ -60,7 +60,7 @@ final class IgnorableDirectives {
 
     /** The lines of a section that is no proxy, such as {@code global}, that are not known to be harmless. */
     static List<Line> unknownIn(ProxySection section) {
-        UnhandledLines lines = new UnhandledLines(section);
+        UnimportedConfigLines lines = new UnimportedConfigLines(section);
         Optional.ofNullable(OF_SECTIONS.get(section.kind())).ifPresent(lines::take);
         return lines.rest();
     }

@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
-import org.bolabaden.outrider.apply.haproxy.cfg.UnhandledLines;
+import org.bolabaden.outrider.apply.haproxy.cfg.UnimportedConfigLines;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
 import org.bolabaden.outrider.cli.importing.haproxy.HaproxyRule.Action;
 
@@ -32,7 +32,7 @@ record ParsedProxySection(
      * @param http whether the frontend speaks HTTP
      */
     static ParsedProxySection of(ProxySection section, boolean http) {
-        UnhandledLines lines = new UnhandledLines(section);
+        UnimportedConfigLines lines = new UnimportedConfigLines(section);
         lines.take(IgnorableDirectives.SETTLED);
         ServiceDraft common = ServiceDraft.part();
         List<Line> noticeable = lines.take(IgnorableDirectives.NOTICEABLE);

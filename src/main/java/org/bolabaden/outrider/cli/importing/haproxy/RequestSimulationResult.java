@@ -40,7 +40,7 @@ record RequestSimulationResult(Optional<Line> line, String backend, boolean toHt
                         listener.frontend().asFrontend(),
                         backend.get().asBackend())
                 .forEach(draft::adopt);
-        RuleEffectConverter keys = new RuleEffectConverter(listener, draft);
+        RuleToServiceConverter keys = new RuleToServiceConverter(listener, draft);
         walk.end().ifPresent(keys::route);
         walk.steps().forEach(keys::say);
         return new RequestSimulationResult(line, backend.get().section().name(), false, draft);

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
-import org.bolabaden.outrider.apply.haproxy.cfg.UnhandledLines;
+import org.bolabaden.outrider.apply.haproxy.cfg.UnimportedConfigLines;
 import org.bolabaden.outrider.cli.importing.haproxy.Acl.Truth;
 import org.bolabaden.outrider.cli.importing.haproxy.AclReader.Knowledge;
 import org.bolabaden.outrider.cli.importing.haproxy.HaproxyRule.Action;
@@ -31,11 +31,11 @@ final class RuleReader {
             Action.USE_BACKEND, Pattern.compile("use_backend [^%$ ]+")));
 
     private final ProxySection section;
-    private final UnhandledLines lines;
+    private final UnimportedConfigLines lines;
     private final AclReader acls;
     private final List<HaproxyRule> rules = new ArrayList<>();
 
-    private RuleReader(ProxySection section, UnhandledLines lines) {
+    private RuleReader(ProxySection section, UnimportedConfigLines lines) {
         this.section = section;
         this.lines = lines;
         this.acls = new AclReader(section);
@@ -46,7 +46,7 @@ final class RuleReader {
      *
      * @param http whether the frontend speaks HTTP; otherwise rules for HTTP stay unread
      */
-    static List<HaproxyRule> take(ProxySection section, UnhandledLines lines, boolean http) {
+    static List<HaproxyRule> take(ProxySection section, UnimportedConfigLines lines, boolean http) {
         RuleReader reader = new RuleReader(section, lines);
         reader.add("tcp-request connection .*", Stage.CONNECTION, Knowledge.ADDRESS);
         reader.add("tcp-request session .*", Stage.SESSION, Knowledge.ADDRESS);

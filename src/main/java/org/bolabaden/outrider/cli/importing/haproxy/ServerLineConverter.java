@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
-import org.bolabaden.outrider.apply.haproxy.cfg.UnhandledLines;
+import org.bolabaden.outrider.apply.haproxy.cfg.UnimportedConfigLines;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 
@@ -43,7 +43,7 @@ record ServerLineConverter(ServiceDraft draft, boolean http) {
     private record Server(Line line, BindOrServerOptions options) {}
 
     /** A {@code default-server} holds for the servers below it. */
-    static void take(ProxySection section, UnhandledLines lines, boolean http, ServiceDraft draft) {
+    static void take(ProxySection section, UnimportedConfigLines lines, boolean http, ServiceDraft draft) {
         List<String> defaults = new ArrayList<>();
         List<Server> servers = new ArrayList<>();
         for (Line line : lines.take(section.isBackend() ? "default-server .+|server .+" : "default-server .+")) {

@@ -48,13 +48,13 @@ final class ContainerLabelConverter {
     }
 
     /** Returns the routers, services and middlewares that the container gives to a Traefik with these settings. */
-    static TraefikSource read(Container container, String node, StaticSettings settings, RunningTraefikConfig running) {
+    static TraefikConfigSource read(Container container, String node, ImportedTraefikStaticConfig settings, RunningTraefikConfig running) {
         return new ContainerLabelConverter(container, node, running).source(settings);
     }
 
-    private TraefikSource source(StaticSettings settings) {
+    private TraefikConfigSource source(ImportedTraefikStaticConfig settings) {
         Optional<String> enable = container.label("traefik.enable");
-        boolean enabled = enable.map(StaticSettings::isTrue).orElse(settings.exposesByDefault());
+        boolean enabled = enable.map(ImportedTraefikStaticConfig::isTrue).orElse(settings.exposesByDefault());
         boolean labelled = root.has("http") || root.has("tcp");
         if (enabled) {
             addDefaultRouter();
@@ -70,7 +70,7 @@ final class ContainerLabelConverter {
                         ports.from(),
                         "services.yaml has no equivalent, so keep the container's Traefik labels for " + section)));
         List<String> closedBy = new ArrayList<>();
-        TraefikSource.unknownKeys(keys, config)
+        TraefikConfigSource.unknownKeys(keys, config)
                 .forEach(key -> closedBy.add(
                         "the unknown Traefik label '" + key + "' on the container " + container.name()));
         boolean routers =
@@ -84,7 +84,7 @@ final class ContainerLabelConverter {
             others.add(new LeftOut(ports.from(), withoutRouter(enabled && enable.isPresent(), closedBy)));
         }
         settings.constraints().ifPresent(closedBy::add);
-        return new TraefikSource(
+        return new TraefikConfigSource(
                 router -> ports.from(), config, tree, closedBy, unreachable, container.unclear(), others);
     }
 

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
+import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
@@ -35,7 +35,7 @@ final class LoadBalancerConverter {
     }
 
     /** Returns false if Traefik answers these requests itself, or does not show their servers. */
-    static boolean hasServers(List<RequestChain> passages) {
+    static boolean hasServers(List<RouterMiddlewareServiceChain> passages) {
         return passages.stream()
                 .flatMap(passage -> passage.services().stream())
                 .anyMatch(service -> !service.servers().isEmpty());
@@ -75,7 +75,7 @@ final class LoadBalancerConverter {
                     + (name.isEmpty() ? "" : ": " + name + " is missing"));
         } else {
             UnconvertedKeyTracker keys = UnconvertedKeyTracker.ofElement(service.definition());
-            // Mark the Traefik service's key "middlewares" as handled, since RequestChainResolver reads it.
+            // Mark the Traefik service's key "middlewares" as handled, since RouterChainResolver reads it.
             keys.harmless("middlewares");
             balancer(service, keys);
             parts(service, keys);

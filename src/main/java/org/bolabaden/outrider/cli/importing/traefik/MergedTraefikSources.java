@@ -13,18 +13,18 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 
 /** All sources of one Traefik together: a router may use the middlewares and services of any of them. */
 final class MergedTraefikSources {
-    final StaticSettings settings;
+    final ImportedTraefikStaticConfig settings;
     final TraefikConfig config;
-    final RequestChainResolver chains;
+    final RouterChainResolver chains;
 
-    private final List<TraefikSource> sources;
+    private final List<TraefikConfigSource> sources;
     private final Map<String, JsonNode> definitions = new HashMap<>();
     private final Set<String> contested = new HashSet<>();
 
@@ -34,16 +34,16 @@ final class MergedTraefikSources {
      * @param written the files and labels
      * @param running the API, which repeats the files and labels
      */
-    MergedTraefikSources(StaticSettings settings, List<TraefikSource> written, TraefikSource running) {
+    MergedTraefikSources(ImportedTraefikStaticConfig settings, List<TraefikConfigSource> written, TraefikConfigSource running) {
         this.settings = settings;
-        List<TraefikSource> present =
+        List<TraefikConfigSource> present =
                 written.stream().filter(source -> source.absent().isEmpty()).toList();
         this.sources = Stream.of(present.stream(), Stream.of(running), written.stream())
                 .flatMap(Function.identity())
                 .toList();
         present.forEach(this::compare);
         TraefikConfig all =
-                sources.stream().map(TraefikSource::config).reduce(TraefikConfig.EMPTY, TraefikConfig::with);
+                sources.stream().map(TraefikConfigSource::config).reduce(TraefikConfig.EMPTY, TraefikConfig::with);
         this.config = new TraefikConfig(
                 settings.entryPoints(),
                 pooled(Protocol.HTTP, all, present),
@@ -51,10 +51,10 @@ final class MergedTraefikSources {
                 all.tlsOptions(),
                 List.of(),
                 Optional.empty());
-        this.chains = new RequestChainResolver(config);
+        this.chains = new RouterChainResolver(config);
     }
 
-    private void compare(TraefikSource source) {
+    private void compare(TraefikConfigSource source) {
         for (Protocol protocol : Protocol.values()) {
             TraefikConfig.Routing routing = source.config().of(protocol);
             Stream.of(routing.routers(), routing.services(), routing.middlewares())
@@ -83,7 +83,7 @@ final class MergedTraefikSources {
         return copy;
     }
 
-    private static TraefikConfig.Routing pooled(Protocol protocol, TraefikConfig all, List<TraefikSource> present) {
+    private static TraefikConfig.Routing pooled(Protocol protocol, TraefikConfig all, List<TraefikConfigSource> present) {
         Map<String, TraefikService> services = new TreeMap<>(all.of(protocol).services());
         Set<String> seen = new HashSet<>();
         present.stream()
@@ -126,7 +126,7 @@ final class MergedTraefikSources {
 
     /** Why other nodes cannot reach servers of that service. */
     List<String> unreachable(TraefikService service) {
-        TraefikSource first = definers(service).findFirst().orElseThrow();
+        TraefikConfigSource first = definers(service).findFirst().orElseThrow();
         return first.absent()
                 .map(List::of)
                 .orElseGet(() -> definers(service)
@@ -141,11 +141,11 @@ final class MergedTraefikSources {
      * Returns true if other nodes reach that server. A server that only the API shows may be an address inside Docker.
      */
     boolean reaches(TraefikService service, String server) {
-        TraefikSource first = definers(service).findFirst().orElseThrow();
+        TraefikConfigSource first = definers(service).findFirst().orElseThrow();
         return first.absent().isEmpty() && (!first.isOfApi() || RunningTraefikConfig.isReached(server));
     }
 
-    private Stream<TraefikSource> definers(TraefikService service) {
+    private Stream<TraefikConfigSource> definers(TraefikService service) {
         return sources.stream()
                 .filter(source ->
                         source.config().of(service.protocol()).services().containsKey(service.name()));

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule.Answer;
  * refuse all clients. Any other difference is a comment.
  */
 final class RoutePrecedenceCheck {
-    private record Claim(RouterWithServiceDraft route, HostPattern host, String path) {}
+    private record Claim(ConvertedRouter route, HostPattern host, String path) {}
 
     private static final Comparator<Claim> CLOSEST_FIRST =
             Comparator.comparing(Claim::host, HostPattern.CLOSEST_FIRST).thenComparing(claim -> -claim.path.length());
@@ -37,10 +37,10 @@ final class RoutePrecedenceCheck {
      * Finds the requests that would go elsewhere after the import. The services concerned get a comment, or are made to
      * refuse all clients.
      */
-    static void compare(List<RouterWithServiceDraft> routes) {
+    static void compare(List<ConvertedRouter> routes) {
         RoutePrecedenceCheck order = new RoutePrecedenceCheck();
-        List<RouterWithServiceDraft> byPriority = routes.stream()
-                .sorted(Comparator.comparingLong(RouterWithServiceDraft::priority)
+        List<ConvertedRouter> byPriority = routes.stream()
+                .sorted(Comparator.comparingLong(ConvertedRouter::priority)
                         .reversed())
                 .toList();
         for (String host : TraefikSampleRequests.hosts(routes)) {
@@ -48,7 +48,7 @@ final class RoutePrecedenceCheck {
                     .flatMap(route -> claims(route, host))
                     .sorted(CLOSEST_FIRST)
                     .toList();
-            List<RouterWithServiceDraft> near = byPriority.stream()
+            List<ConvertedRouter> near = byPriority.stream()
                     .filter(route -> route.rule().mayTake(host)
                             || route.rule().takesUnnamedHosts()
                             || claims.stream().anyMatch(claim -> claim.route.equals(route)))
@@ -58,7 +58,7 @@ final class RoutePrecedenceCheck {
         order.remarks.forEach(Runnable::run);
     }
 
-    private static Stream<Claim> claims(RouterWithServiceDraft route, String host) {
+    private static Stream<Claim> claims(ConvertedRouter route, String host) {
         RuleHostsAndPaths reach = route.draft().reach;
         return reach.hosts().stream()
                 .map(HostPattern::new)
@@ -67,16 +67,16 @@ final class RoutePrecedenceCheck {
                         .map(path -> new Claim(route, pattern, path)));
     }
 
-    private void compare(List<RouterWithServiceDraft> near, List<Claim> claims, String host, String path) {
-        Optional<RouterWithServiceDraft> ours = claims.stream()
+    private void compare(List<ConvertedRouter> near, List<Claim> claims, String host, String path) {
+        Optional<ConvertedRouter> ours = claims.stream()
                 .filter(claim -> !claim.route.isTcp() && (path + "/").startsWith(claim.path + "/"))
                 .map(Claim::route)
                 .findFirst();
         // Check the routing before and after the import for the closest http service and for every matching tcp
         // service, since each tcp service gets a port of its own.
-        Stream.concat(ours.stream(), claims.stream().map(Claim::route).filter(RouterWithServiceDraft::isTcp))
+        Stream.concat(ours.stream(), claims.stream().map(Claim::route).filter(ConvertedRouter::isTcp))
                 .forEach(service -> served(service, near, host, path));
-        for (RouterWithServiceDraft route : near) {
+        for (ConvertedRouter route : near) {
             if (route.isImported()
                     && !route.isTcp()
                     && !ours.equals(Optional.of(route))
@@ -95,14 +95,14 @@ final class RoutePrecedenceCheck {
         }
     }
 
-    private void served(RouterWithServiceDraft ours, List<RouterWithServiceDraft> near, String host, String path) {
-        List<RouterWithServiceDraft> takers = takers(near, ours.entrances().getFirst(), ours, host, path);
+    private void served(ConvertedRouter ours, List<ConvertedRouter> near, String host, String path) {
+        List<ConvertedRouter> takers = takers(near, ours.entrances().getFirst(), ours, host, path);
         boolean taken = takers.stream().anyMatch(one -> TraefikSampleRequests.answer(one, host, path) == Answer.YES);
         String place = place(host, path);
         if (!taken) {
             untaken(ours, host, path);
         }
-        for (RouterWithServiceDraft other : takers) {
+        for (ConvertedRouter other : takers) {
             boolean replica = other.router().name().equals(ours.router().name());
             if (other.equals(ours) || (replica && other.rule().equals(ours.rule()) && !other.asksMoreThan(ours))) {
                 continue;
@@ -126,7 +126,7 @@ final class RoutePrecedenceCheck {
         }
     }
 
-    private void untaken(RouterWithServiceDraft ours, String host, String path) {
+    private void untaken(ConvertedRouter ours, String host, String path) {
         if (!redirectSlash(ours, host, path)) {
             once(
                     ours,
@@ -141,7 +141,7 @@ final class RoutePrecedenceCheck {
      * Adds a redirect from /docs to /docs/ for a rule such as PathPrefix(`/docs/`), and returns true if one is needed.
      * The imported {@code paths: [/docs]} would otherwise pass /docs to the backend, which Traefik did not.
      */
-    private boolean redirectSlash(RouterWithServiceDraft ours, String host, String path) {
+    private boolean redirectSlash(ConvertedRouter ours, String host, String path) {
         boolean fits = ours.draft().reach.paths().contains(path)
                 && TraefikSampleRequests.answer(ours, host, path) == Answer.NO
                 && TraefikSampleRequests.answer(ours, host, path + "/") == Answer.YES;
@@ -160,15 +160,15 @@ final class RoutePrecedenceCheck {
      * Returns the routers that may get the request at that entry point, by falling priority. The list ends at the
      * priority of the first router that certainly takes it.
      */
-    private static List<RouterWithServiceDraft> takers(
-            List<RouterWithServiceDraft> byPriority,
+    private static List<ConvertedRouter> takers(
+            List<ConvertedRouter> byPriority,
             RouterEntryPoint entrance,
-            RouterWithServiceDraft like,
+            ConvertedRouter like,
             String host,
             String path) {
-        List<RouterWithServiceDraft> takers = new ArrayList<>();
+        List<ConvertedRouter> takers = new ArrayList<>();
         long lowest = Long.MIN_VALUE;
-        for (RouterWithServiceDraft route : byPriority) {
+        for (ConvertedRouter route : byPriority) {
             Answer answer = route.entrances().stream().anyMatch(entrance::isSame)
                     ? TraefikSampleRequests.answer(route, host, path)
                     : Answer.NO;
@@ -195,7 +195,7 @@ final class RoutePrecedenceCheck {
         return takers;
     }
 
-    private void once(RouterWithServiceDraft route, Object about, Runnable remark) {
+    private void once(ConvertedRouter route, Object about, Runnable remark) {
         if (remarked.add(List.of(route.draft(), about))) {
             remarks.add(remark);
         }

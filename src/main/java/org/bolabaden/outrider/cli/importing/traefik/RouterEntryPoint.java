@@ -29,7 +29,7 @@ record RouterEntryPoint(String entryPoint, boolean tls, Optional<String> limit) 
      * Returns the entry points at which a router takes requests, with the one most like Outrider's own public ports
      * first. Entry points that redirect all requests are left out.
      */
-    static List<RouterEntryPoint> of(Router router, StaticSettings settings) {
+    static List<RouterEntryPoint> of(Router router, ImportedTraefikStaticConfig settings) {
         List<String> names = router.entryPoints().stream()
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .toList();
@@ -40,7 +40,7 @@ record RouterEntryPoint(String entryPoint, boolean tls, Optional<String> limit) 
         return router.parentRefs().isEmpty() ? all.distinct().sorted(BEST_FIRST).toList() : List.of();
     }
 
-    private static List<String> defaults(StaticSettings settings) {
+    private static List<String> defaults(ImportedTraefikStaticConfig settings) {
         boolean chosen = settings.entryPoints().values().stream().anyMatch(EntryPoint::asDefault);
         return settings.entryPoints().entrySet().stream()
                 .filter(one ->
@@ -64,7 +64,7 @@ record RouterEntryPoint(String entryPoint, boolean tls, Optional<String> limit) 
                 name, tls, router.protocol() == Protocol.HTTP ? Optional.of(name) : Optional.empty());
     }
 
-    private static Optional<RouterEntryPoint> known(Router router, String name, StaticSettings settings) {
+    private static Optional<RouterEntryPoint> known(Router router, String name, ImportedTraefikStaticConfig settings) {
         EntryPoint known = settings.entryPoints().get(name);
         boolean http = router.protocol() == Protocol.HTTP;
         boolean tls = router.tlsOptions().isPresent() || (http && known != null && known.tls());
@@ -100,7 +100,7 @@ record RouterEntryPoint(String entryPoint, boolean tls, Optional<String> limit) 
     }
 
     /** Returns the host's ports at which the entry point is reached. */
-    private static List<Container.Port> outside(EntryPoint entryPoint, StaticSettings settings) {
+    private static List<Container.Port> outside(EntryPoint entryPoint, ImportedTraefikStaticConfig settings) {
         String address = entryPoint.host().replaceFirst("^(0\\.0\\.0\\.0|::)$", "");
         Optional<Container> bridged = settings.container()
                 .filter(traefik -> !traefik.onHost() && !traefik.ports().isEmpty());
@@ -113,7 +113,7 @@ record RouterEntryPoint(String entryPoint, boolean tls, Optional<String> limit) 
     }
 
     /** Returns true if that entry point is port 443 of the host. */
-    static boolean isForHttps(EntryPoint entryPoint, StaticSettings settings) {
+    static boolean isForHttps(EntryPoint entryPoint, ImportedTraefikStaticConfig settings) {
         return outside(entryPoint, settings).stream().anyMatch(port -> port.published() == 443);
     }
 

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
+import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
@@ -21,7 +21,7 @@ final class RouterReader {
             + ContainerLabelConverter.DISCOVERY;
 
     // Other classes handle these keys: Route the rule and priority, RouterEntryPoint the entry points, and
-    // RequestChainResolver
+    // RouterChainResolver
     // the rest.
     private static final String ELSEWHERE = "rule ruleSyntax priority entryPoints service middlewares parentRefs";
 
@@ -42,13 +42,13 @@ final class RouterReader {
         this.keys = UnconvertedKeyTracker.ofElement(router.definition());
     }
 
-    static RouterWithServiceDraft read(MergedTraefikSources setUp, TraefikSource source, Router router) {
+    static ConvertedRouter read(MergedTraefikSources setUp, TraefikConfigSource source, Router router) {
         RouterRule rule = RouterRule.of(router);
         RouterReader reader = new RouterReader(setUp, router, source.origin().apply(router.shortName()), rule.reach());
         Optional<String> leftOut = reader.convert();
         Stream.concat(source.closedBy().stream(), setUp.settings.closedBy().stream())
                 .forEach(reader.draft::close);
-        return new RouterWithServiceDraft(
+        return new ConvertedRouter(
                 router,
                 rule.taken(),
                 reader.entrances,
@@ -77,7 +77,7 @@ final class RouterReader {
                 : Optional.empty();
     }
 
-    private List<RequestChain> passages() {
+    private List<RouterMiddlewareServiceChain> passages() {
         return setUp.chains.passages(
                 router, entrances.isEmpty() ? "" : entrances.getFirst().entryPoint());
     }
@@ -86,7 +86,7 @@ final class RouterReader {
     private Optional<String> convert() {
         keys.harmless(ELSEWHERE + " observability tls.domains");
         keys.dropped("respondingTimeouts").forEach(draft::lacks);
-        List<RequestChain> passages = passages();
+        List<RouterMiddlewareServiceChain> passages = passages();
         List<Middleware> middlewares = passages.getFirst().middlewares();
         new MiddlewareConverter(setUp, draft).say(middlewares);
         if (passages.stream().anyMatch(passage -> !passage.middlewares().equals(middlewares))) {
@@ -98,7 +98,7 @@ final class RouterReader {
         Optional<EntryPoint> entryPoint = entrances.stream()
                 .findFirst()
                 .map(first -> setUp.settings.entryPoints().get(first.entryPoint()));
-        entryPoint.ifPresent(known -> LostEntryPointSettings.say(known, draft));
+        entryPoint.ifPresent(known -> UnconvertedEntryPointSettings.say(known, draft));
         entrances.stream().findFirst().ifPresent(this::entrance);
         tls(!tcp && router.tlsOptions().isEmpty() ? entryPoint : Optional.empty());
         keys.rest().forEach(key -> draft.close("the setting '" + key + "' of its Traefik router"));
@@ -113,7 +113,7 @@ final class RouterReader {
         return leftOut;
     }
 
-    private static Stream<ConfigElement> elements(RequestChain passage) {
+    private static Stream<ConfigElement> elements(RouterMiddlewareServiceChain passage) {
         return Stream.concat(passage.middlewares().stream(), passage.services().stream());
     }
 

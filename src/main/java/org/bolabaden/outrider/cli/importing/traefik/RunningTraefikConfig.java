@@ -62,7 +62,7 @@ public record RunningTraefikConfig(TraefikConfig config) {
      *
      * @param read the full names of the routers that files and labels have already given, which are left out too
      */
-    TraefikSource source(Set<String> read) {
+    TraefikConfigSource source(Set<String> read) {
         Map<String, String> unreachable = new HashMap<>();
         List.of(config.http(), config.tcp())
                 .forEach(routing -> routing.services()
@@ -73,7 +73,7 @@ public record RunningTraefikConfig(TraefikConfig config) {
                                         name,
                                         server.replaceFirst("//[^/]*@", "//")
                                                 + " is a name or address that other nodes cannot reach"))));
-        return new TraefikSource(
+        return new TraefikConfigSource(
                 router -> router + " (Traefik)",
                 new TraefikConfig(
                         Map.of(),

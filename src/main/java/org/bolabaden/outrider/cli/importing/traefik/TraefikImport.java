@@ -30,13 +30,13 @@ public final class TraefikImport {
      */
     public static List<ImportResult> read(
             List<TraefikConfigTree> statics,
-            List<TraefikSource> dynamics,
+            List<TraefikConfigSource> dynamics,
             List<Container> containers,
             List<String> unread,
             RunningTraefikConfig running,
             String node) {
-        StaticSettings settings = StaticSettings.read(statics, containers, running);
-        List<TraefikSource> written = Stream.concat(
+        ImportedTraefikStaticConfig settings = ImportedTraefikStaticConfig.read(statics, containers, running);
+        List<TraefikConfigSource> written = Stream.concat(
                         containers.stream().map(one -> ContainerLabelConverter.read(one, node, settings, running)),
                         dynamics.stream())
                 .toList();
@@ -44,27 +44,27 @@ public final class TraefikImport {
                 .flatMap(TraefikImport::routers)
                 .map(Router::name)
                 .collect(Collectors.toSet());
-        TraefikSource api = running.source(names);
+        TraefikConfigSource api = running.source(names);
         MergedTraefikSources setUp = new MergedTraefikSources(settings, written, api);
-        List<RouterWithServiceDraft> routes = placed(Stream.concat(written.stream(), Stream.of(api))
+        List<ConvertedRouter> routes = placed(Stream.concat(written.stream(), Stream.of(api))
                 .flatMap(source -> routers(source).map(router -> RouterReader.read(setUp, source, router)))
                 .toList());
         RoutePrecedenceCheck.compare(routes);
         List<ImportResult> found = new ArrayList<>();
-        for (RouterWithServiceDraft route : routes) {
+        for (ConvertedRouter route : routes) {
             unread.forEach(route.draft()::close);
             found.add(route.isImported() ? route.draft() : leftOut(route));
         }
         written.forEach(source -> found.addAll(
                 source.others().stream().map(one -> closed(one, unread)).toList()));
         unread.forEach(what -> found.add(new LeftOut("could not be imported", what)));
-        if (routes.stream().anyMatch(RouterWithServiceDraft::isImported)) {
+        if (routes.stream().anyMatch(ConvertedRouter::isImported)) {
             found.addAll(settings.unseen(!dynamics.isEmpty() || !running.equals(RunningTraefikConfig.NONE)));
         }
         return found.stream().distinct().toList();
     }
 
-    private static Stream<Router> routers(TraefikSource source) {
+    private static Stream<Router> routers(TraefikConfigSource source) {
         return Stream.of(source.config().http(), source.config().tcp())
                 .flatMap(routing -> routing.routers().values().stream());
     }
@@ -73,14 +73,14 @@ public final class TraefikImport {
      * Excludes from the import each router whose service would be invalid in services.yaml. Of several routers for one
      * host and path only one is imported: preferably at a public entry point, then with TLS, then of highest priority.
      */
-    private static List<RouterWithServiceDraft> placed(List<RouterWithServiceDraft> routes) {
-        Map<String, RouterWithServiceDraft> owners = new HashMap<>();
-        List<RouterWithServiceDraft> placed = new ArrayList<>();
-        for (RouterWithServiceDraft route : routes.stream()
-                .sorted(Comparator.comparing((RouterWithServiceDraft one) -> one.entrances().stream()
+    private static List<ConvertedRouter> placed(List<ConvertedRouter> routes) {
+        Map<String, ConvertedRouter> owners = new HashMap<>();
+        List<ConvertedRouter> placed = new ArrayList<>();
+        for (ConvertedRouter route : routes.stream()
+                .sorted(Comparator.comparing((ConvertedRouter one) -> one.entrances().stream()
                                 .noneMatch(at -> at.limit().isEmpty()))
                         .thenComparing(one -> one.entrances().stream().limit(1).noneMatch(RouterEntryPoint::tls))
-                        .thenComparing(Comparator.comparingLong(RouterWithServiceDraft::priority)
+                        .thenComparing(Comparator.comparingLong(ConvertedRouter::priority)
                                 .reversed()))
                 .toList()) {
             Optional<String> reason = !route.isImported()
@@ -104,7 +104,7 @@ public final class TraefikImport {
         return placed;
     }
 
-    private static Stream<String> places(RouterWithServiceDraft route) {
+    private static Stream<String> places(ConvertedRouter route) {
         RuleHostsAndPaths reach = route.draft().reach;
         return route.isTcp()
                 ? Stream.of("tcp " + route.router().shortName() + route.router().ruleText())
@@ -126,7 +126,7 @@ public final class TraefikImport {
         return RegistryTextValidator.mistake((draft.isTcp() ? "tcp" : "http") + ": {a: " + keys + "}");
     }
 
-    private static ImportResult leftOut(RouterWithServiceDraft route) {
+    private static ImportResult leftOut(ConvertedRouter route) {
         List<String> middlewares = route.router().middlewares().stream()
                 .map(name -> name.replaceFirst("@(file|docker)$", ""))
                 .toList();

@@ -23,7 +23,7 @@ final class TraefikSampleRequests {
 
     private TraefikSampleRequests() {}
 
-    static Set<String> hosts(List<RouterWithServiceDraft> routes) {
+    static Set<String> hosts(List<ConvertedRouter> routes) {
         Set<String> hosts = new LinkedHashSet<>();
         routes.forEach(route -> hosts.addAll(route.rule().hosts()));
         List<HostPattern> patterns = routes.stream()
@@ -70,7 +70,7 @@ final class TraefikSampleRequests {
         return host.replace(TWO_LABELS, "*.*").replace(ANY_LABEL, "*");
     }
 
-    static Set<String> paths(List<RouterWithServiceDraft> routes) {
+    static Set<String> paths(List<ConvertedRouter> routes) {
         Set<String> paths = new LinkedHashSet<>(List.of("/"));
         routes.stream()
                 .flatMap(route -> route.rule().matchers())
@@ -86,7 +86,7 @@ final class TraefikSampleRequests {
     }
 
     /** Returns whether the Traefik router's rule matches the requests that a sample host and path represent. */
-    static Answer answer(RouterWithServiceDraft route, String host, String path) {
+    static Answer answer(ConvertedRouter route, String host, String path) {
         return answer(route.rule(), host, path, host.contains(ANY_LABEL) && isUnsampled(route, host));
     }
 
@@ -94,7 +94,7 @@ final class TraefikSampleRequests {
      * Returns true if one sample host cannot show whether the router matches all names under a wildcard: its host
      * patterns could not be converted, or match only some of those names.
      */
-    private static boolean isUnsampled(RouterWithServiceDraft route, String host) {
+    private static boolean isUnsampled(ConvertedRouter route, String host) {
         List<String> patterns = route.draft().reach.hosts();
         String ofOneLabel = host.replace(TWO_LABELS, ANY_LABEL);
         return patterns.equals(List.of("*"))
@@ -105,7 +105,7 @@ final class TraefikSampleRequests {
                                 narrow -> narrow.takes(host) || (narrow.takes(ofOneLabel) && takesDots(route, narrow)));
     }
 
-    private static boolean takesDots(RouterWithServiceDraft route, HostPattern pattern) {
+    private static boolean takesDots(ConvertedRouter route, HostPattern pattern) {
         return Stream.of("a.a", "0.0")
                 .anyMatch(labels -> route.rule().mayTake(pattern.text().replace("*", labels)));
     }

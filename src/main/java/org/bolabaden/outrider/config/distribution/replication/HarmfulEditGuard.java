@@ -7,12 +7,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.ObservedNodeAddresses;
+import org.bolabaden.outrider.config.registry.LocallyKnownNodeAddresses;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.running.NodeListChangeGuard;
 import org.bolabaden.outrider.config.registry.running.RegistryChangeGuard;
-import org.bolabaden.outrider.config.registry.running.SuspiciousChange;
+import org.bolabaden.outrider.config.registry.running.SuspiciousRegistryChange;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -24,11 +24,11 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param byPeers whether distribution.yaml has {@code method: peers}
  */
 public record HarmfulEditGuard(
-        LocalRegistryReplica replica, BooleanSupplier byPeers, Supplier<ObservedNodeAddresses> known)
+        LocalRegistryReplica replica, BooleanSupplier byPeers, Supplier<LocallyKnownNodeAddresses> known)
         implements RegistryChangeGuard {
 
     @Override
-    public Optional<SuspiciousChange> suspect(NodeSettings settings, Registry before, Registry after, boolean fresh) {
+    public Optional<SuspiciousRegistryChange> suspect(NodeSettings settings, Registry before, Registry after, boolean fresh) {
         NodeListChangeGuard nodes = new NodeListChangeGuard(known.get(), before, after);
         if (!byPeers.getAsBoolean()) {
             return nodes.suspect();
@@ -42,17 +42,17 @@ public record HarmfulEditGuard(
                 .or(() -> oldFile(nodes, fresh));
     }
 
-    private static Optional<SuspiciousChange> dropsSelf(NodeListChangeGuard nodes, NodeName self) {
+    private static Optional<SuspiciousRegistryChange> dropsSelf(NodeListChangeGuard nodes, NodeName self) {
         return nodes.known().isFleet() && nodes.dropped().contains(self)
-                ? Optional.of(new SuspiciousChange("removes this node", "it lacks this node, " + self))
+                ? Optional.of(new SuspiciousRegistryChange("removes this node", "it lacks this node, " + self))
                 : Optional.empty();
     }
 
-    private Optional<SuspiciousChange> oldFile(NodeListChangeGuard nodes, boolean fresh) {
+    private Optional<SuspiciousRegistryChange> oldFile(NodeListChangeGuard nodes, boolean fresh) {
         return replica.lineage()
                 .ancestorWith(nodes.after().version())
                 .flatMap(old -> harm(nodes, old, fresh))
-                .map(harm -> new SuspiciousChange(
+                .map(harm -> new SuspiciousRegistryChange(
                         "brings an old services.yaml back", "these files match an earlier version, and they " + harm));
     }
 

@@ -32,7 +32,7 @@ public final class LocalRegistryReplica {
     private volatile VersionAncestry lineage = VersionAncestry.NONE;
     // The readers of the saved edition's files, for a comparison that does not unpack the edition. Empty until the
     // first comparison.
-    private Map<String, FileReadPermission> readers = Map.of();
+    private Map<String, RegistryFileVisibility> readers = Map.of();
 
     /**
      * Reads the registry version that an earlier process saved. Without one, the node's files will become the first
@@ -75,9 +75,9 @@ public final class LocalRegistryReplica {
     void note(LoadedRegistry loaded, NodeSettings settings, long above, boolean commanded) throws IOException {
         if (edition.filter(known -> known.version().equals(loaded.registry().version()))
                 .isEmpty()) {
-            Map<String, FileReadPermission> now = new TreeMap<>();
+            Map<String, RegistryFileVisibility> now = new TreeMap<>();
             for (String name : loaded.contents().keySet()) {
-                now.put(name, FileReadPermission.of(base(settings), name));
+                now.put(name, RegistryFileVisibility.of(base(settings), name));
             }
             save(read(held)
                     .map(before -> before.editedTo(loaded, now, above, commanded))
@@ -92,8 +92,8 @@ public final class LocalRegistryReplica {
     void noteReaders(NodeSettings settings) throws IOException {
         if (readers.isEmpty() || !readers.equals(fewest(readers.keySet(), readers, settings))) {
             RegistryVersionBundle own = own();
-            Map<String, FileReadPermission> now = fewest(own.contents().keySet(), own.readers(), settings);
-            for (Map.Entry<String, FileReadPermission> file : now.entrySet()) {
+            Map<String, RegistryFileVisibility> now = fewest(own.contents().keySet(), own.readers(), settings);
+            for (Map.Entry<String, RegistryFileVisibility> file : now.entrySet()) {
                 new RegistryVersionWriter(base(settings)).close(file.getKey(), file.getValue());
             }
             if (!now.equals(own.readers())) {
@@ -103,14 +103,14 @@ public final class LocalRegistryReplica {
         }
     }
 
-    private static Map<String, FileReadPermission> fewest(
-            Set<String> names, Map<String, FileReadPermission> known, NodeSettings settings) throws IOException {
-        Map<String, FileReadPermission> now = new TreeMap<>();
+    private static Map<String, RegistryFileVisibility> fewest(
+            Set<String> names, Map<String, RegistryFileVisibility> known, NodeSettings settings) throws IOException {
+        Map<String, RegistryFileVisibility> now = new TreeMap<>();
         for (String name : names) {
             now.put(
                     name,
-                    FileReadPermission.of(base(settings), name)
-                            .and(known.getOrDefault(name, FileReadPermission.EVERYBODY)));
+                    RegistryFileVisibility.of(base(settings), name)
+                            .and(known.getOrDefault(name, RegistryFileVisibility.EVERYBODY)));
         }
         return now;
     }

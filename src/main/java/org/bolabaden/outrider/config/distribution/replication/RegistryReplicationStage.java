@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.config.registry.running.RegistryReloadStage;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.support.observe.AlignedTicks;
+import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
@@ -120,7 +120,7 @@ public final class RegistryReplicationStage implements Stage {
             if (!fetcher.ignoresAny()) {
                 worker.mayRest();
             }
-            return wanted.getAsBoolean() ? AlignedTicks.pause(PACE) : AFTER_FAULT;
+            return wanted.getAsBoolean() ? TimerCoalescer.pause(PACE) : AFTER_FAULT;
         } catch (IOException refused) {
             failed(String.valueOf(refused.getMessage()));
             return AFTER_FAULT;

@@ -81,12 +81,12 @@ final class RegistryVersionCodec {
         root.path("files")
                 .forEachEntry(
                         (name, bytes) -> contents.put(name, Base64.getDecoder().decode(bytes.asText())));
-        Map<String, FileReadPermission> readers = new TreeMap<>();
+        Map<String, RegistryFileVisibility> readers = new TreeMap<>();
         root.path("readers")
                 .forEachEntry((name, who) -> readers.put(
                         name,
-                        LowerCaseEnum.of(FileReadPermission.values(), who.asText())
-                                .orElse(FileReadPermission.OWNER)));
+                        LowerCaseEnum.of(RegistryFileVisibility.values(), who.asText())
+                                .orElse(RegistryFileVisibility.OWNER)));
         readers.keySet().retainAll(contents.keySet());
         return new RegistryVersionBundle(
                 RegistryVersion.parse(root.path("edition").asText()),

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
-/** Fetches the peers' greater editions, and carries out the {@link PeerVersionDecision} for each. It blocks, and is not thread-safe. */
+/** Fetches the peers' greater editions, and carries out the {@link PeerRegistryAcceptanceDecision} for each. It blocks, and is not thread-safe. */
 final class RegistryVersionFetcher {
     // An unlisted node's edition that was of no use is fetched again after this many rounds.
     private static final int ROUNDS_IGNORED = 20;
@@ -86,18 +86,18 @@ final class RegistryVersionFetcher {
         }
         LocalRegistryReplica.Offer offer = tried.get();
         RegistryVersion edition = offer.files().edition();
-        switch (PeerVersionDecision.of(
+        switch (PeerRegistryAcceptanceDecision.of(
                 replica.own(), running.registry(), offer, peers.known(), listed, !outbid.contains(edition.version()))) {
-            case PeerVersionDecision.Take _ -> replica.accept(offer);
-            case PeerVersionDecision.Outbid _ -> {
+            case PeerRegistryAcceptanceDecision.Take _ -> replica.accept(offer);
+            case PeerRegistryAcceptanceDecision.Outbid _ -> {
                 outbid.add(edition.version());
                 replica.outbid(edition);
             }
-            case PeerVersionDecision.Ignore _ -> {
+            case PeerRegistryAcceptanceDecision.Ignore _ -> {
                 passedOver = Math.max(passedOver, edition.generation());
                 return false;
             }
-            case PeerVersionDecision.Refuse(String why) -> {
+            case PeerRegistryAcceptanceDecision.Refuse(String why) -> {
                 passedOver = Math.max(passedOver, edition.generation());
                 throw new IOException(
                         why + "; correct the file on that peer, or if the change is intended, make it on this node");

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.RegistryLoader.Origin;
 import org.bolabaden.outrider.config.registry.load.services.RegistryAssembler;
-import org.bolabaden.outrider.config.registry.load.services.SyncToolFileMatcher;
-import org.bolabaden.outrider.config.registry.load.settings.DistributionSchema;
+import org.bolabaden.outrider.config.registry.load.services.SyncTempFileMatcher;
+import org.bolabaden.outrider.config.registry.load.settings.ConfigDistributionSchema;
 import org.bolabaden.outrider.config.registry.load.settings.NodeSettingsSchema;
 import org.bolabaden.outrider.config.registry.load.settings.TemplateOutputPathValidator;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -220,7 +220,7 @@ public final class ConfigurationDirectory {
         try {
             DirectoryListing.of(place).stream()
                     .filter(file ->
-                            SyncToolFileMatcher.isConflict(file.getFileName().toString()))
+                            SyncTempFileMatcher.isConflict(file.getFileName().toString()))
                     .forEach(found::add);
         } catch (IOException gone) {
             // The load itself reports a directory that cannot be listed.
@@ -358,7 +358,7 @@ public final class ConfigurationDirectory {
         return Files.notExists(path)
                 ? Optional.empty()
                 : SourceFile.read(path, mistakes)
-                        .flatMap(file -> read(file, DistributionSchema.FORM, mistakes))
-                        .flatMap(tree -> DistributionSchema.FORM.decode(tree, new DecodeContext(mistakes, ownFile())));
+                        .flatMap(file -> read(file, ConfigDistributionSchema.FORM, mistakes))
+                        .flatMap(tree -> ConfigDistributionSchema.FORM.decode(tree, new DecodeContext(mistakes, ownFile())));
     }
 }

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FileDecodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
-import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.config.registry.yaml.NonConfigFileDetector;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
@@ -178,7 +178,7 @@ public final class RegistryLoader {
         return written;
     }
 
-    private void include(Path from, Located<String> pattern, List<Path> chain) {
+    private void include(Path from, ValueWithPosition<String> pattern, List<Path> chain) {
         Path directory = Optional.ofNullable(from.getParent()).orElse(Path.of(""));
         try {
             List<Path> found = walk.find(directory, pattern.value());
@@ -197,7 +197,7 @@ public final class RegistryLoader {
         }
     }
 
-    private void includeFile(Path file, Located<String> pattern, List<Path> chain) {
+    private void includeFile(Path file, ValueWithPosition<String> pattern, List<Path> chain) {
         if (origin == Origin.GENERATION && file.equals(base.resolve(Origin.DESCRIPTION))) {
             return;
         }

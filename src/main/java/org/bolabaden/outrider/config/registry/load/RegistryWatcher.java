@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.support.files.FileChangeWaiter;
-import org.bolabaden.outrider.support.observe.AlignedTicks;
+import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
@@ -145,11 +145,11 @@ public final class RegistryWatcher implements Stage {
             changed.run();
         }
         if (hints.isEmpty() || differs) {
-            return differs ? SETTLING : AlignedTicks.pause(IDLE);
+            return differs ? SETTLING : TimerCoalescer.pause(IDLE);
         }
         // A log in a directory of includes must not cause a poll for each of its lines.
         Deadline earliest = Deadline.after(SETTLING);
-        hints.get().await(AlignedTicks.pause(IDLE));
+        hints.get().await(TimerCoalescer.pause(IDLE));
         return earliest.remaining();
     }
 

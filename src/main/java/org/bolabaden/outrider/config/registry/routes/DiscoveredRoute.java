@@ -33,15 +33,15 @@ public record DiscoveredRoute(
         HostNameOrWildcard host,
         String askedName,
         String path,
-        GuardMiddlewareKind guard,
+        InterceptingMiddlewareKind guard,
         boolean http2,
         boolean sticky,
         List<RouteForwardingPlan> variants,
-        EntryPoints here,
+        TraefikEntryPointNames here,
         Instant since,
         List<NodeName> apart,
         ReplicaMode copies,
-        Optional<HopSecret> mark) {
+        Optional<NodeForwardingSecret> mark) {
     /** Follows the service's name in Traefik, if a file of the user's has a router or a service of that name. */
     public static final String BESIDE_THE_USERS = ":shared";
 

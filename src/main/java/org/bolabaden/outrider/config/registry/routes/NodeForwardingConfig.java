@@ -30,13 +30,13 @@ public record NodeForwardingConfig(
         List<Closed> closed,
         List<String> peers,
         String authorities,
-        EntryPoints here,
-        HopSecrets marks,
+        TraefikEntryPointNames here,
+        TrustedForwardingSecrets marks,
         Map<ServiceName, List<Target>> waysBack) {
 
     /** The forwarding settings of a node without discovery: no listener, no refused routes and no peers. */
     public static final NodeForwardingConfig NONE =
-            new NodeForwardingConfig(Optional.empty(), List.of(), List.of(), "", EntryPoints.UNKNOWN, HopSecrets.NONE);
+            new NodeForwardingConfig(Optional.empty(), List.of(), List.of(), "", TraefikEntryPointNames.UNKNOWN, TrustedForwardingSecrets.NONE);
 
     public NodeForwardingConfig {
         closed = List.copyOf(closed);
@@ -50,8 +50,8 @@ public record NodeForwardingConfig(
             List<Closed> closed,
             List<String> peers,
             String authorities,
-            EntryPoints here,
-            HopSecrets marks) {
+            TraefikEntryPointNames here,
+            TrustedForwardingSecrets marks) {
         this(listener, closed, peers, authorities, here, marks, Map.of());
     }
 

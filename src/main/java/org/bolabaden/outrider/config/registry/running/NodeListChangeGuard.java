@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Node;
-import org.bolabaden.outrider.config.registry.ObservedNodeAddresses;
+import org.bolabaden.outrider.config.registry.LocallyKnownNodeAddresses;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.HostName;
@@ -16,22 +16,22 @@ import org.bolabaden.outrider.support.names.HostName;
  * <p>Only machines count: this node, and the peers that have ever answered it. An entry for a host without Outrider, or one that was
  * mistyped, may go at any time. An entry whose address stays under another name is renamed, and not dropped.
  */
-public record NodeListChangeGuard(ObservedNodeAddresses known, Registry before, Registry after) {
+public record NodeListChangeGuard(LocallyKnownNodeAddresses known, Registry before, Registry after) {
     private static final int MAX_NAMED = 5;
 
     /** Returns why the change is held: it drops half of the nodes or more, or gives a node an address that it does not have. */
-    public Optional<SuspiciousChange> suspect() {
+    public Optional<SuspiciousRegistryChange> suspect() {
         List<NodeName> dropped = dropped();
         long nodes = machines().count();
         if (known.isFleet()
                 && !dropped.isEmpty()
                 && dropped.size() * 2L >= nodes
                 && after.nodes().size() < before.nodes().size()) {
-            return Optional.of(new SuspiciousChange(
+            return Optional.of(new SuspiciousRegistryChange(
                     "removes most nodes",
                     "it lacks " + dropped.size() + " of " + nodes + " nodes (" + named(dropped) + ")"));
         }
-        return falseAddress().map(why -> new SuspiciousChange("gives a node a wrong address", why));
+        return falseAddress().map(why -> new SuspiciousRegistryChange("gives a node a wrong address", why));
     }
 
     /** Returns the machines that the change takes out of the list. */

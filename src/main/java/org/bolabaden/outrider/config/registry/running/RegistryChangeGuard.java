@@ -15,5 +15,5 @@ public interface RegistryChangeGuard {
      *
      * @param fresh true if {@code before} took effect in this process some minutes ago at most, so that the change may be its undoing
      */
-    Optional<SuspiciousChange> suspect(NodeSettings settings, Registry before, Registry after, boolean fresh);
+    Optional<SuspiciousRegistryChange> suspect(NodeSettings settings, Registry before, Registry after, boolean fresh);
 }

@@ -40,7 +40,7 @@ sealed interface RegistryReloadDecision {
      *
      * @param version the version of the files
      */
-    record Hold(LastGoodRegistry stays, String version, SuspiciousChange change) implements Stay {}
+    record Hold(LastGoodRegistry stays, String version, SuspiciousRegistryChange change) implements Stay {}
 
     /** The files have mistakes. */
     record Reject(LastGoodRegistry stays, ConfigurationException mistakes) implements Stay {}
@@ -59,7 +59,7 @@ sealed interface RegistryReloadDecision {
             Optional<PinnedRegistry> pinned,
             Supplier<Optional<LastGoodRegistry>> before,
             boolean force,
-            BiFunction<LastGoodRegistry, Registry, Optional<SuspiciousChange>> guard)
+            BiFunction<LastGoodRegistry, Registry, Optional<SuspiciousRegistryChange>> guard)
             throws ConfigurationException {
         Supplier<Optional<LastGoodRegistry>> last =
                 () -> pinned.map(PinnedRegistry::lastGood).or(before);
@@ -78,7 +78,7 @@ sealed interface RegistryReloadDecision {
     private static RegistryReloadDecision guarded(
             Reading.Good good,
             Optional<LastGoodRegistry> before,
-            BiFunction<LastGoodRegistry, Registry, Optional<SuspiciousChange>> guard) {
+            BiFunction<LastGoodRegistry, Registry, Optional<SuspiciousRegistryChange>> guard) {
         Registry registry = good.loaded().registry();
         return before.flatMap(
                         ran -> guard.apply(ran, registry).map(change -> new Hold(ran, registry.version(), change)))

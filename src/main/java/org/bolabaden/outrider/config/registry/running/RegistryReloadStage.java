@@ -21,7 +21,7 @@ import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.config.registry.running.RegistryReloadDecision.Reading;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.support.files.WriteRetryable;
+import org.bolabaden.outrider.support.files.FailedWriteRetrier;
 import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
@@ -29,7 +29,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
  * {@link RegistryReloadDecision}. {@link RegistryHistory} saves the registries, and {@link ConfigurationEvents} reports what
  * happened.
  */
-public final class RegistryReloadStage implements WriteRetryable {
+public final class RegistryReloadStage implements FailedWriteRetrier {
     // An edit counts as the undoing of the last one if it follows within this time.
     private static final Duration UNDOING = Duration.ofMinutes(10);
 
@@ -46,7 +46,7 @@ public final class RegistryReloadStage implements WriteRetryable {
     private final ToIntBiFunction<NodeSettings, Registry> labelled;
     private Optional<PinnedRegistry> lastPinned = Optional.empty();
     private volatile Configuration running;
-    private volatile Optional<SuspiciousChange> holding = Optional.empty();
+    private volatile Optional<SuspiciousRegistryChange> holding = Optional.empty();
     private volatile String intended = "";
 
     /**
@@ -142,7 +142,7 @@ public final class RegistryReloadStage implements WriteRetryable {
     }
 
     /** Returns why the files are held back; empty if they are not. */
-    public Optional<SuspiciousChange> heldChange() {
+    public Optional<SuspiciousRegistryChange> heldChange() {
         return holding;
     }
 
@@ -209,12 +209,12 @@ public final class RegistryReloadStage implements WriteRetryable {
         };
     }
 
-    private Optional<SuspiciousChange> massRemoval(NodeSettings settings, Registry ran, Registry next) {
+    private Optional<SuspiciousRegistryChange> massRemoval(NodeSettings settings, Registry ran, Registry next) {
         return MassRemovalGuard.suspect(ran, next, () -> labelled.applyAsInt(settings, next))
-                .map(SuspiciousChange::of);
+                .map(SuspiciousRegistryChange::of);
     }
 
-    private Optional<SuspiciousChange> suspect(
+    private Optional<SuspiciousRegistryChange> suspect(
             NodeSettings settings, LastGoodRegistry ran, Registry next, boolean runs) {
         if (ran.registry().version().equals(next.version()) || intention(next).isNoted()) {
             return Optional.empty();

@@ -359,7 +359,7 @@ public record NodeSettings(
             Optional<Path> tokenFile,
             Optional<Path> caFile,
             Optional<HealthCheckTlsSettings.Credentials> credentials,
-            Optional<SharedStoreSettings> store,
+            Optional<PeerStateStoreSettings> store,
             int observers) {
         public static final Peers DEFAULT = new Peers(
                 List.of(),

@@ -6,7 +6,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.values.Loopback;
+import org.bolabaden.outrider.config.registry.values.LoopbackHostMatcher;
 import org.bolabaden.outrider.support.secret.RegularFileReader;
 
 /**
@@ -26,7 +26,7 @@ public record ServicesYamlPermissionCheck(ServicesYamlPermissions rights) {
     }
 
     public Optional<String> ofHost(String host) {
-        return rights.useLoopback() || !Loopback.has(host)
+        return rights.useLoopback() || !LoopbackHostMatcher.has(host)
                 ? Optional.empty()
                 : Optional.of(
                         "leads to this node's own loopback or link-local network, which services.yaml may not use here,"

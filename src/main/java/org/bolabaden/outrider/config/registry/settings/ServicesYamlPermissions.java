@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.values.Loopback;
+import org.bolabaden.outrider.config.registry.values.LoopbackHostMatcher;
 
 /**
  * What a registry may do on this node besides naming services: {@code registry_may} of watcher.yaml. Anyone who can
@@ -63,14 +63,14 @@ public record ServicesYamlPermissions(boolean runCommands, Optional<List<Path>> 
             return found;
         }
         List<InetAddress> others =
-                found.stream().filter(address -> !Loopback.has(address)).toList();
+                found.stream().filter(address -> !LoopbackHostMatcher.has(address)).toList();
         return others.isEmpty() && ownName ? List.of(InetAddress.ofLiteral(OWN_NAME)) : others;
     }
 
     /** Returns whether all of the addresses are allowed, as they must be for a proxy that may pick any of them. */
     public boolean mayBeTaken(List<InetAddress> found) {
         InetAddress ownName = InetAddress.ofLiteral(OWN_NAME);
-        return useLoopback || found.stream().noneMatch(address -> Loopback.has(address) && !address.equals(ownName));
+        return useLoopback || found.stream().noneMatch(address -> LoopbackHostMatcher.has(address) && !address.equals(ownName));
     }
 
     /** Returns the allowed directories as text for a message. */

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Set;
 
 /** The decoded values of one mapping, by key. */
-public final class DecodedMapping extends DecodedValues {
+public final class DecodedMapping extends DecodedValueLookup {
     private final Yaml.Mapping mapping;
     private final DecodeContext where;
 
     private DecodedMapping(
-            Yaml.Mapping mapping, DecodeContext where, Map<String, Located<?>> values, Set<String> present) {
+            Yaml.Mapping mapping, DecodeContext where, Map<String, ValueWithPosition<?>> values, Set<String> present) {
         super(values, present);
         this.mapping = mapping;
         this.where = where;
@@ -19,7 +19,7 @@ public final class DecodedMapping extends DecodedValues {
 
     /** Decodes every key that is present, so that every mistake is reported. */
     static DecodedMapping decode(Yaml.Mapping mapping, Iterable<Key<?>> keys, DecodeContext where) {
-        Map<String, Located<?>> values = new LinkedHashMap<>();
+        Map<String, ValueWithPosition<?>> values = new LinkedHashMap<>();
         Set<String> present = new HashSet<>();
         for (Key<?> key : keys) {
             mapping.find(key.name()).ifPresent(entry -> {

@@ -17,7 +17,7 @@ public record DictionarySchema<K, V>(ScalarSchema<K> name, Schema<V> value, Stri
         implements Schema<List<DictionarySchema.Row<K, V>>> {
 
     /** One entry of a mapping whose keys the user chooses. */
-    public record Row<K, V>(Located<K> name, V value) {}
+    public record Row<K, V>(ValueWithPosition<K> name, V value) {}
 
     @Override
     public Optional<List<Row<K, V>>> decode(Yaml table, DecodeContext where) {
@@ -28,7 +28,7 @@ public record DictionarySchema<K, V>(ScalarSchema<K> name, Schema<V> value, Stri
         List<Row<K, V>> rows = new ArrayList<>();
         for (Yaml.Entry entry : mapping.entries()) {
             DecodeContext inside = where.named(entry.key().text());
-            Optional<Located<K>> key = name.located().decode(entry.key(), inside);
+            Optional<ValueWithPosition<K>> key = name.located().decode(entry.key(), inside);
             Optional<V> decoded = value.decode(entry.value(), inside);
             key.ifPresent(k -> decoded.ifPresent(v -> rows.add(new Row<>(k, v))));
         }

@@ -26,7 +26,7 @@ public final class DuplicateNameChecker {
      * @param key the value that must be unique
      * @param by the written value with its position
      */
-    public boolean claim(Object key, Located<?> by) {
+    public boolean claim(Object key, ValueWithPosition<?> by) {
         SourcePosition first = claimed.putIfAbsent(key, by.place());
         if (first != null) {
             String value = String.valueOf(by.value());

@@ -21,7 +21,7 @@ public final class ErrorCollector {
         errors.add(new ConfigurationError(place.file(), place.line(), place.column(), text));
     }
 
-    public void add(Located<?> at, String message) {
+    public void add(ValueWithPosition<?> at, String message) {
         add(at.place(), at.path() + ": " + message);
     }
 

@@ -27,12 +27,12 @@ public interface Schema<T> {
      * Returns a schema that converts the decoded value with access to its position. The function returns empty after
      * reporting a mistake.
      */
-    default <R> Schema<R> then(BiFunction<Located<T>, DecodeContext, Optional<R>> make) {
+    default <R> Schema<R> then(BiFunction<ValueWithPosition<T>, DecodeContext, Optional<R>> make) {
         return new PositionAwareSchema<>(this, make);
     }
 
     /** Returns a schema whose values keep their position in the file. */
-    default Schema<Located<T>> located() {
+    default Schema<ValueWithPosition<T>> located() {
         return then((value, where) -> Optional.of(value));
     }
 }

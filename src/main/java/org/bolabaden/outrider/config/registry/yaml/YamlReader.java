@@ -45,7 +45,7 @@ public record YamlReader(ErrorCollector mistakes, Predicate<String> keys) {
         // Mistakes in values are collected separately, and dropped if the file turns out not to be valid YAML.
         ErrorCollector inValues = new ErrorCollector();
         try {
-            Optional<Yaml> root = new YamlComposer<>(
+            Optional<Yaml> root = new BoundedYamlParser<>(
                             text, new JsonSchema(), MAX_VALUES, new YamlTreeBuilder(file.path(), inValues))
                     .document();
             if (root.isEmpty()) {
@@ -53,7 +53,7 @@ public record YamlReader(ErrorCollector mistakes, Predicate<String> keys) {
             }
             mistakes.addAll(inValues);
             return root.filter(tree -> !(tree instanceof Yaml.Refused));
-        } catch (YamlComposer.RefusedException refused) {
+        } catch (BoundedYamlParser.RefusedException refused) {
             mistakes.add(place(file, refused.getProblemMark()), refused.getProblem());
         } catch (MarkedYamlEngineException malformed) {
             SourcePosition where = place(file, malformed.getProblemMark().or(malformed::getContextMark));

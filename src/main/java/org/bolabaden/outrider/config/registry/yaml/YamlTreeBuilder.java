@@ -13,7 +13,7 @@ import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
 /** Builds the nodes of a {@link Yaml} tree, and refuses YAML features that Outrider's files may not use. */
-record YamlTreeBuilder(Path file, ErrorCollector mistakes) implements YamlComposer.Builder<Yaml> {
+record YamlTreeBuilder(Path file, ErrorCollector mistakes) implements BoundedYamlParser.Builder<Yaml> {
     private static final Map<Tag, Scalar.Type> TYPES = Map.of(
             Tag.STR, Scalar.Type.TEXT,
             Tag.INT, Scalar.Type.WHOLE_NUMBER,
@@ -48,12 +48,12 @@ record YamlTreeBuilder(Path file, ErrorCollector mistakes) implements YamlCompos
     }
 
     @Override
-    public Yaml mapping(Mark at, List<YamlComposer.Pair<Yaml>> pairs, List<Yaml> merged, Tag tag) {
+    public Yaml mapping(Mark at, List<BoundedYamlParser.Pair<Yaml>> pairs, List<Yaml> merged, Tag tag) {
         if (!tag.equals(Tag.MAP)) {
             return refused(tag, place(at));
         }
         Map<String, Yaml.Entry> entries = new LinkedHashMap<>();
-        for (YamlComposer.Pair<Yaml> pair : pairs) {
+        for (BoundedYamlParser.Pair<Yaml> pair : pairs) {
             switch (pair.key()) {
                 case Scalar key when key.type() == Scalar.Type.TEXT -> add(new Yaml.Entry(key, pair.value()), entries);
                 case Scalar other ->

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
@@ -40,7 +40,7 @@ public record AdvertisedRoute(
         HostNameOrWildcard host,
         boolean whole,
         Optional<String> path,
-        GuardMiddlewareKind guard,
+        InterceptingMiddlewareKind guard,
         boolean http2,
         boolean sticky,
         Map<EntryPointScheme, AdvertisedRouter> variants,
@@ -64,7 +64,7 @@ public record AdvertisedRoute(
             HostNameOrWildcard host,
             boolean whole,
             Optional<String> path,
-            GuardMiddlewareKind guard,
+            InterceptingMiddlewareKind guard,
             boolean http2,
             boolean sticky,
             Map<EntryPointScheme, AdvertisedRouter> variants,
@@ -92,7 +92,7 @@ public record AdvertisedRoute(
      * login.
      */
     public boolean login() {
-        return guard != GuardMiddlewareKind.NONE;
+        return guard != InterceptingMiddlewareKind.NONE;
     }
 
     public Optional<AdvertisedRouter> variant(EntryPointScheme scheme) {

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.EntryPoints;
-import org.bolabaden.outrider.config.registry.routes.HopSecret;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughAdvertisement;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
@@ -30,7 +30,7 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 public record NodeRouteAdvertisement(
         URI edge,
         Optional<URI> plainEdge,
-        EntryPoints entryPoints,
+        TraefikEntryPointNames entryPoints,
         List<AdvertisedRoute> routes,
         List<String> closed,
         List<HomeRouter> home,
@@ -48,7 +48,7 @@ public record NodeRouteAdvertisement(
     public NodeRouteAdvertisement(
             URI edge,
             Optional<URI> plainEdge,
-            EntryPoints entryPoints,
+            TraefikEntryPointNames entryPoints,
             List<AdvertisedRoute> routes,
             List<String> closed,
             List<HomeRouter> home,
@@ -95,7 +95,7 @@ public record NodeRouteAdvertisement(
     }
 
     /** Returns the mark of the node's requests; empty if its release sends none. */
-    public Optional<HopSecret> mark() {
+    public Optional<NodeForwardingSecret> mark() {
         return facts.flatMap(TraefikForwardingSettings::mark);
     }
 

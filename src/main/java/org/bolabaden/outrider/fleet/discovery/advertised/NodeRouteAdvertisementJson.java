@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughJson;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -111,8 +111,8 @@ public final class NodeRouteAdvertisementJson {
                 name(from.path("tls_options")).orElse(""));
     }
 
-    private static EntryPoints entryPoints(JsonNode from) {
-        return new EntryPoints(
+    private static TraefikEntryPointNames entryPoints(JsonNode from) {
+        return new TraefikEntryPointNames(
                 name(from.path("secure")),
                 name(from.path("plain")),
                 from.path("certified").asBoolean(),

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
 import org.bolabaden.outrider.support.files.UnknownJsonKeys;
@@ -68,7 +68,7 @@ public final class RouteJson {
         if (route.copies().isSaid()) {
             into.withObjectProperty("notes").put("copies", route.copies().word());
         }
-        if (route.guard() == GuardMiddlewareKind.LOGIN) {
+        if (route.guard() == InterceptingMiddlewareKind.LOGIN) {
             into.withObjectProperty("notes").put("guard", route.guard().word());
         }
         if (route.variant(EntryPointScheme.HTTP)
@@ -140,13 +140,13 @@ public final class RouteJson {
         }
     }
 
-    private static GuardMiddlewareKind guard(JsonNode route) {
+    private static InterceptingMiddlewareKind guard(JsonNode route) {
         if (!route.path("login").asBoolean()) {
-            return GuardMiddlewareKind.NONE;
+            return InterceptingMiddlewareKind.NONE;
         }
-        return route.at("/notes/guard").asText().equals(GuardMiddlewareKind.LOGIN.word())
-                ? GuardMiddlewareKind.LOGIN
-                : GuardMiddlewareKind.OTHER;
+        return route.at("/notes/guard").asText().equals(InterceptingMiddlewareKind.LOGIN.word())
+                ? InterceptingMiddlewareKind.LOGIN
+                : InterceptingMiddlewareKind.OTHER;
     }
 
     private static Map<EntryPointScheme, AdvertisedRouter> variants(JsonNode route) {

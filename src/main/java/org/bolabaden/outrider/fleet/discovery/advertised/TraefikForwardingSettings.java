@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.HopSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 
 /**
@@ -30,7 +30,7 @@ public record TraefikForwardingSettings(
         List<String> tlsOptions,
         Map<EntryPointScheme, OfEntryPoint> entryPoints,
         NodeLinkReport links,
-        Optional<HopSecret> mark,
+        Optional<NodeForwardingSecret> mark,
         HostPatternSharingReport patterns,
         EntryPointSummary summary) {
 
@@ -67,7 +67,7 @@ public record TraefikForwardingSettings(
                 provable, quiet, carries, wide, tlsOptions, entryPoints, other, mark, patterns, summary);
     }
 
-    public TraefikForwardingSettings with(HopSecret own) {
+    public TraefikForwardingSettings with(NodeForwardingSecret own) {
         return new TraefikForwardingSettings(
                 provable, quiet, carries, wide, tlsOptions, entryPoints, links, Optional.of(own), patterns, summary);
     }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.HopSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
@@ -110,7 +110,7 @@ final class TraefikForwardingSettingsJson {
                 names(from.path("tls_options")),
                 entryPoints,
                 links(from),
-                HopSecret.parse(from.path("mark").asText()),
+                NodeForwardingSecret.parse(from.path("mark").asText()),
                 new HostPatternSharingReport(hosts(from.path("unlisted_patterns")), hosts(from.path("unserved_hosts"))),
                 summary(from.path("summary"))));
     }

@@ -49,26 +49,26 @@ final class ClientIpForwardingProbe {
     }
 
     static boolean answers(Endpoint address) {
-        ProxyFirstBytesProbe.Reply reply = ProxyFirstBytesProbe.greet(address, NodeConnectivityTestRouters.SOURCE);
-        return reply == ProxyFirstBytesProbe.Reply.TLS || reply == ProxyFirstBytesProbe.Reply.HTTP;
+        ProxyResponseProbe.Reply reply = ProxyResponseProbe.greet(address, NodeConnectivityTestRouters.SOURCE);
+        return reply == ProxyResponseProbe.Reply.TLS || reply == ProxyResponseProbe.Reply.HTTP;
     }
 
     private boolean confirms(String serverName) {
-        return is(ProxyFirstBytesProbe.Reply.CLOSED, ProxyFirstBytesProbe.greet(address, serverName));
+        return is(ProxyResponseProbe.Reply.CLOSED, ProxyResponseProbe.greet(address, serverName));
     }
 
     private boolean trustsHeader() {
         return is(
-                        ProxyFirstBytesProbe.Reply.CLOSED,
-                        ProxyFirstBytesProbe.greetAs(
+                        ProxyResponseProbe.Reply.CLOSED,
+                        ProxyResponseProbe.greetAs(
                                 NodeConnectivityTestRouters.MADE_UP, address, NodeConnectivityTestRouters.SOURCE))
                 && is(
-                        ProxyFirstBytesProbe.Reply.TLS,
-                        ProxyFirstBytesProbe.greetAs(OTHER_SOURCE, address, NodeConnectivityTestRouters.SOURCE));
+                        ProxyResponseProbe.Reply.TLS,
+                        ProxyResponseProbe.greetAs(OTHER_SOURCE, address, NodeConnectivityTestRouters.SOURCE));
     }
 
-    private boolean is(ProxyFirstBytesProbe.Reply expected, ProxyFirstBytesProbe.Reply reply) {
-        unanswered |= reply == ProxyFirstBytesProbe.Reply.NONE;
+    private boolean is(ProxyResponseProbe.Reply expected, ProxyResponseProbe.Reply reply) {
+        unanswered |= reply == ProxyResponseProbe.Reply.NONE;
         return reply == expected;
     }
 

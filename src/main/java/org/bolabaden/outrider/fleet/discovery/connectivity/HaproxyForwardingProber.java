@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiters;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -160,7 +160,7 @@ public final class HaproxyForwardingProber {
     }
 
     private static Optional<String> pingFault(Request question, NodeEntryPoint entryPoint) {
-        int status = ProxyFirstBytesProbe.status(question.listener(), request(question, entryPoint, "ping"));
+        int status = ProxyResponseProbe.status(question.listener(), request(question, entryPoint, "ping"));
         if (status == NO_CONTENT) {
             return Optional.empty();
         }
@@ -183,12 +183,12 @@ public final class HaproxyForwardingProber {
      */
     private Optional<String> traefikFault(Request question, boolean strict) {
         nextTraefikLook = Deadline.after(BETWEEN_TRAEFIK_LOOKS);
-        ProxyFirstBytesProbe.Reply reply = TraefikToHaproxyProbe.greetListener(question.ownEdges());
-        if (reply == ProxyFirstBytesProbe.Reply.HTTP || (reply == ProxyFirstBytesProbe.Reply.NONE && !strict)) {
+        ProxyResponseProbe.Reply reply = TraefikToHaproxyProbe.greetListener(question.ownEdges());
+        if (reply == ProxyResponseProbe.Reply.HTTP || (reply == ProxyResponseProbe.Reply.NONE && !strict)) {
             return Optional.empty();
         }
         return Optional.of(
-                reply == ProxyFirstBytesProbe.Reply.NONE
+                reply == ProxyResponseProbe.Reply.NONE
                         ? "this node's Traefik " + (budgets.own().isBehind() ? "is too slow to" : "does not")
                                 + " answer at " + question.ownEdges().getFirst()
                         : "this node's Traefik does not reach HAProxy at " + question.listener()
@@ -206,7 +206,7 @@ public final class HaproxyForwardingProber {
         boolean answers = hosts.isEmpty()
                 || hosts.stream()
                         .limit(NAMES_TRIED)
-                        .anyMatch(host -> ProxyFirstBytesProbe.status(
+                        .anyMatch(host -> ProxyResponseProbe.status(
                                         question.listener(), request(question, entryPoint, "proof/" + host))
                                 == NO_CONTENT);
         if (!answers && budgets.of(entryPoint.node()).isBehind()) {
@@ -222,7 +222,7 @@ public final class HaproxyForwardingProber {
     }
 
     private static String request(Request question, NodeEntryPoint entryPoint, String what) {
-        return HopBackendNames.request(
-                question.key(), HopBackendNames.ofNode(entryPoint.node(), entryPoint.scheme(), false), what);
+        return NodeForwardingBackendNames.request(
+                question.key(), NodeForwardingBackendNames.ofNode(entryPoint.node(), entryPoint.scheme(), false), what);
     }
 }

@@ -27,7 +27,7 @@ public final class PassthroughPortProber {
 
     private static final Duration WHILE_WATCHED = Duration.ofSeconds(1);
     private static final TlsHelloProbe GREETING = new TlsHelloProbe(
-            Optional.empty(), ProxyFirstBytesProbe.CONNECT_TIMEOUT, ProxyFirstBytesProbe.ANSWER_TIMEOUT);
+            Optional.empty(), ProxyResponseProbe.CONNECT_TIMEOUT, ProxyResponseProbe.ANSWER_TIMEOUT);
 
     private final TraefikReachabilityMonitor edges;
     private final Runnable wake;

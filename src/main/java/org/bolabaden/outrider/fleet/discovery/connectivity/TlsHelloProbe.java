@@ -28,7 +28,7 @@ public record TlsHelloProbe(Optional<String> serverName, Duration connectTimeout
     }
 
     Check check(Duration interval) {
-        byte[] hello = ProxyFirstBytesProbe.hello(serverName.orElse(NodeConnectivityTestRouters.SOURCE));
+        byte[] hello = ProxyResponseProbe.hello(serverName.orElse(NodeConnectivityTestRouters.SOURCE));
         return new Check.Tcp(
                 new Check.Common(new Check.Schedule(interval, connectTimeout).patient(answerTimeout)),
                 Optional.of(new EscapedBytes(new String(hello, StandardCharsets.ISO_8859_1))),

@@ -56,8 +56,8 @@ public final class TraefikReachabilityMonitor {
     private static final Duration STANDS_IN_FOR = AFTER_GREETING.multipliedBy(2);
 
     private final Supplier<ProbeEngine> engine;
-    private final AlignedSchedule beat =
-            new AlignedSchedule(ThreadLocalRandom.current().nextInt(1 << 20));
+    private final BatchedProbeSchedule beat =
+            new BatchedProbeSchedule(ThreadLocalRandom.current().nextInt(1 << 20));
     private final Map<TraefikReachabilityListener, Set<Endpoint>> connecting = new LinkedHashMap<>();
     private final Map<TraefikReachabilityListener, Map<Endpoint, TlsHelloProbe>> greeting = new LinkedHashMap<>();
     private final Map<Endpoint, TraefikReachability> states = new HashMap<>();

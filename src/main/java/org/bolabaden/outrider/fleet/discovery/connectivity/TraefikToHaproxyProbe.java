@@ -19,22 +19,22 @@ final class TraefikToHaproxyProbe {
      * Sends a test connection through Traefik to HAProxy. Returns HTTP if HAProxy answered, NONE if Traefik answered at
      * no address, and else CLOSED. Blocks.
      */
-    static ProxyFirstBytesProbe.Reply greetListener(List<Endpoint> edges) {
-        ProxyFirstBytesProbe.Reply found = ProxyFirstBytesProbe.Reply.NONE;
+    static ProxyResponseProbe.Reply greetListener(List<Endpoint> edges) {
+        ProxyResponseProbe.Reply found = ProxyResponseProbe.Reply.NONE;
         Iterator<Endpoint> places = Stream.concat(
                         edges.stream(), edges.stream().limit(1).flatMap(TraefikToHaproxyProbe::atEveryAddress))
                 .distinct()
                 .iterator();
         while (places.hasNext()) {
             Endpoint place = places.next();
-            if (ProxyFirstBytesProbe.greet(place, NodeConnectivityTestRouters.SOURCE)
-                    == ProxyFirstBytesProbe.Reply.TLS) {
-                ProxyFirstBytesProbe.Reply reply =
-                        ProxyFirstBytesProbe.greet(place, NodeConnectivityTestRouters.LISTENER);
-                if (reply != ProxyFirstBytesProbe.Reply.TLS) {
-                    return reply == ProxyFirstBytesProbe.Reply.HTTP ? reply : ProxyFirstBytesProbe.Reply.CLOSED;
+            if (ProxyResponseProbe.greet(place, NodeConnectivityTestRouters.SOURCE)
+                    == ProxyResponseProbe.Reply.TLS) {
+                ProxyResponseProbe.Reply reply =
+                        ProxyResponseProbe.greet(place, NodeConnectivityTestRouters.LISTENER);
+                if (reply != ProxyResponseProbe.Reply.TLS) {
+                    return reply == ProxyResponseProbe.Reply.HTTP ? reply : ProxyResponseProbe.Reply.CLOSED;
                 }
-                found = ProxyFirstBytesProbe.Reply.CLOSED;
+                found = ProxyResponseProbe.Reply.CLOSED;
             }
         }
         return found;

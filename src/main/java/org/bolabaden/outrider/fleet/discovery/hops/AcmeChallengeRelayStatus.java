@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.localroutes.MultiHopTraefikSettings;
+import org.bolabaden.outrider.fleet.discovery.localroutes.ForwardingSensitiveTraefikSettings;
 import org.bolabaden.outrider.fleet.traefik.AcmeChallengeRelayRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
@@ -49,7 +49,7 @@ public sealed interface AcmeChallengeRelayStatus {
         if (traefik.isEmpty() || fleet.own().isEmpty()) {
             return new Undecided();
         }
-        MultiHopTraefikSettings edge = traefik.get().edge();
+        ForwardingSensitiveTraefikSettings edge = traefik.get().edge();
         NodeRouteAdvertisement own = fleet.own().orElseThrow();
         if (edge.sharedChallenges().isEmpty() || own.plainEdge().isEmpty()) {
             return new None();

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.localroutes.HeaderForwardingPolicy;
-import org.bolabaden.outrider.fleet.discovery.localroutes.MultiHopTraefikSettings;
+import org.bolabaden.outrider.fleet.discovery.localroutes.ForwardingSensitiveTraefikSettings;
 
 /**
  * Explains what the hop by headers changes for this node's own containers, and what keeps this node from using the
@@ -20,7 +20,7 @@ import org.bolabaden.outrider.fleet.discovery.localroutes.MultiHopTraefikSetting
 public record ClientIpForwardingAdvice(ForwardingMethodSelector fleet) {
 
     /** Returns the advice on hops for {@code lint}: one line for each finding, with the setting to add. */
-    Stream<String> lines(MultiHopTraefikSettings edge) {
+    Stream<String> lines(ForwardingSensitiveTraefikSettings edge) {
         List<EntryPointScheme> byHeaders = Stream.of(EntryPointScheme.values())
                 .filter(scheme -> isUsed(scheme) && comesByHeaders(scheme))
                 .toList();
@@ -167,7 +167,7 @@ public record ClientIpForwardingAdvice(ForwardingMethodSelector fleet) {
                 + String.join(", ", fleet.nodes().ofAll()) + " to that list";
     }
 
-    private static Stream<String> limits(MultiHopTraefikSettings edge) {
+    private static Stream<String> limits(ForwardingSensitiveTraefikSettings edge) {
         return edge.limitsByAddress().stream()
                 .map(name -> "the rate limit " + name
                         + " counts all clients behind another node as one IP address: forward between nodes with the"

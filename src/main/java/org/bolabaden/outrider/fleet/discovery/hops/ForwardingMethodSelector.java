@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.HopSecret;
-import org.bolabaden.outrider.config.registry.routes.HopSecrets;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
+import org.bolabaden.outrider.config.registry.routes.TrustedForwardingSecrets;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -61,16 +61,16 @@ public record ForwardingMethodSelector(
         return Optional.ofNullable(offers.get(self));
     }
 
-    public Optional<HopSecret> ownMark() {
+    public Optional<NodeForwardingSecret> ownMark() {
         return own().flatMap(NodeRouteAdvertisement::mark);
     }
 
-    public HopSecrets marks() {
-        List<HopSecret> all =
+    public TrustedForwardingSecrets marks() {
+        List<NodeForwardingSecret> all =
                 offers.values().stream().flatMap(one -> one.mark().stream()).toList();
-        Map<NodeName, HopSecret> byNode = new HashMap<>();
+        Map<NodeName, NodeForwardingSecret> byNode = new HashMap<>();
         offers.forEach((node, said) -> said.mark().ifPresent(mark -> byNode.put(node, mark)));
-        return new HopSecrets(
+        return new TrustedForwardingSecrets(
                 ownMark(), ownMark().isPresent() && all.size() == offers.size() ? all : List.of(), byNode);
     }
 

@@ -42,7 +42,7 @@ record HopProbeTargets(ForwardingMethodSelector choices) {
      */
     Map<NodeEntryPoint, PeerEntryPointProber.Request> ownerQuestions() {
         Map<NodeEntryPoint, PeerEntryPointProber.Request> questions = new TreeMap<>();
-        Stream.concat(choices.entryPoints(), new LoopbackProxyHop(choices).entryPoints())
+        Stream.concat(choices.entryPoints(), new HaproxyToLocalTraefikHop(choices).entryPoints())
                 .filter(entryPoint -> !isMissing(entryPoint.node()))
                 .forEach(entryPoint -> choices.address(entryPoint)
                         .ifPresent(address -> questions.put(
@@ -94,7 +94,7 @@ record HopProbeTargets(ForwardingMethodSelector choices) {
                                 .distinct()
                                 .toList()));
         if (!hosts.isEmpty()) {
-            new LoopbackProxyHop(choices)
+            new HaproxyToLocalTraefikHop(choices)
                     .forWebSockets()
                     .filter(choices::takesProxy)
                     .forEach(own -> hosts.put(own, List.of()));

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMo
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiters;
 import org.bolabaden.outrider.support.files.MonitoredStateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.AlignedTicks;
+import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
@@ -144,7 +144,7 @@ final class HopProber implements AutoCloseable {
                         || now.settings().haproxy().socket().isPresent())) {
             worker.mayRest(Collections.min(List.of(owners.pause(), listener.pause())));
         }
-        return Collections.min(List.of(AlignedTicks.pause(PACE), owners.pause(), listener.pause()));
+        return Collections.min(List.of(TimerCoalescer.pause(PACE), owners.pause(), listener.pause()));
     }
 
     private void publish(HopProbeSnapshot next) {

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouteValidator;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
@@ -25,7 +25,7 @@ import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
 import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
+import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
@@ -37,7 +37,7 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 final class AdvertisedRouteCollector {
     private final LocalOnlyRules local;
     private final HostPatternSharingRules patterns;
-    private final EntryPoints names;
+    private final TraefikEntryPointNames names;
     private final List<EntryPointRouters> entryPoints;
     private final Instant now;
     private final Map<String, AdvertisedRoute> offered = new LinkedHashMap<>();
@@ -47,7 +47,7 @@ final class AdvertisedRouteCollector {
     private final Map<String, LocalRouteContainer> containers = new HashMap<>();
 
     AdvertisedRouteCollector(
-            HostPatternSharingRules patterns, EntryPoints names, List<EntryPointRouters> entryPoints, Instant now) {
+            HostPatternSharingRules patterns, TraefikEntryPointNames names, List<EntryPointRouters> entryPoints, Instant now) {
         this.local = patterns.local();
         this.patterns = patterns;
         this.names = names;
@@ -223,7 +223,7 @@ final class AdvertisedRouteCollector {
         AdvertisedRouter variant = entryPoint
                 .variant(router, name, other -> other.equals(router) || isOffered(other, name))
                 .guardedBy(guards(router, host, name, entryPoint));
-        List<RequestChain> passages = entryPoint.passages(router);
+        List<RouterMiddlewareServiceChain> passages = entryPoint.passages(router);
         TraefikService target = passages.getFirst().services().stream()
                 .findFirst()
                 .orElse(TraefikService.unknown(Protocol.HTTP, router.shortName()));

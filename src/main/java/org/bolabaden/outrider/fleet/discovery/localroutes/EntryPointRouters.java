@@ -19,11 +19,11 @@ import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
+import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
@@ -44,10 +44,10 @@ final class EntryPointRouters {
     private final List<Router> wide = new ArrayList<>();
     private final List<EntryPoint> rivals;
 
-    private record Judged(List<RequestChain> passages, HeaderForwardingRequirements needs) {}
+    private record Judged(List<RouterMiddlewareServiceChain> passages, HeaderForwardingRequirements needs) {}
 
     EntryPointRouters(
-            EntryPointScheme scheme, TraefikConfig config, RequestChainResolver chains, HeaderForwardingPolicy judge) {
+            EntryPointScheme scheme, TraefikConfig config, RouterChainResolver chains, HeaderForwardingPolicy judge) {
         this.scheme = scheme;
         this.visitors = judge.entryPoint();
         this.config = config;
@@ -55,7 +55,7 @@ final class EntryPointRouters {
                 config.http().routers().values().stream().filter(this::works).toList();
         for (Router router : working) {
             if (isAt(router, visitors) && !isRedirected(router)) {
-                List<RequestChain> passages = chains.passages(router, visitors.name());
+                List<RouterMiddlewareServiceChain> passages = chains.passages(router, visitors.name());
                 byName.put(router.name(), new Judged(passages, judge.needs(passages)));
             }
             router.rule()
@@ -124,7 +124,7 @@ final class EntryPointRouters {
      * Returns the chains of routers, middlewares and services that the router's requests can pass. The router must be
      * {@linkplain #has at this entry point}.
      */
-    List<RequestChain> passages(Router router) {
+    List<RouterMiddlewareServiceChain> passages(Router router) {
         return judged(router).passages();
     }
 
@@ -150,7 +150,7 @@ final class EntryPointRouters {
      * owner.
      */
     Optional<Middleware> runsOnlyOnce() {
-        return RequestChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), visitors.middlewares()).stream()
+        return RouterChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), visitors.middlewares()).stream()
                 .filter(one -> one.rewritesPath()
                         || (one.type().endsWith("auth")
                                 && one.settings().at("removeHeader").exists()))
@@ -171,7 +171,7 @@ final class EntryPointRouters {
         int floor = taking.stream()
                 .filter(other -> other.priority() <= router.priority() && offered.test(other))
                 .filter(other -> other.rule()
-                        .filter(rule -> rule.reach(host) == RuleCoverage.ALL)
+                        .filter(rule -> rule.reach(host) == RuleHostCoverage.ALL)
                         .isPresent())
                 .mapToInt(Router::priority)
                 .max()

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
 import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
 import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements.Level;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
@@ -19,8 +19,8 @@ import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -80,7 +80,7 @@ public record HeaderForwardingPolicy(DiscoveryRules rules, NodeAddresses nodes, 
      * Returns the conditions under which a router's requests may be forwarded without the PROXY protocol. They follow
      * from the entry point, and from each router, middleware and service that the requests can pass.
      */
-    HeaderForwardingRequirements needs(List<RequestChain> passages) {
+    HeaderForwardingRequirements needs(List<RouterMiddlewareServiceChain> passages) {
         Stream<HeaderForwardingRequirements> parts = passages.stream()
                 .flatMap(passage -> Stream.of(
                                 Stream.of(unknownKeys(entryPoint, "the entry point")),
@@ -95,14 +95,14 @@ public record HeaderForwardingPolicy(DiscoveryRules rules, NodeAddresses nodes, 
 
     /** Returns the fingerprints of the entry point's middlewares that Outrider does not understand. */
     List<String> guards(TraefikConfig config) {
-        return RequestChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), entryPoint.middlewares())
+        return RouterChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), entryPoint.middlewares())
                 .stream()
                 .filter(middleware -> doubt(middleware).isPresent())
                 .map(HeaderForwardingPolicy::fingerprint)
                 .toList();
     }
 
-    private boolean isHarmless(RequestChain.Step step) {
+    private boolean isHarmless(RouterMiddlewareServiceChain.Step step) {
         return rules.isHarmless(step.middleware().name()) || rules.isHarmless(step.listedAs());
     }
 
@@ -138,13 +138,13 @@ public record HeaderForwardingPolicy(DiscoveryRules rules, NodeAddresses nodes, 
         return " has a key that Outrider does not know (" + String.join(", ", element.unknownKeys()) + ")";
     }
 
-    private HeaderForwardingRequirements ofStep(RequestChain.Step step) {
+    private HeaderForwardingRequirements ofStep(RouterMiddlewareServiceChain.Step step) {
         Middleware middleware = step.middleware();
         Optional<String> doubt = doubt(middleware).map(why -> "the middleware " + middleware.name() + why);
         if (doubt.isEmpty()) {
             return HeaderForwardingRequirements.NONE;
         }
-        if (step.source() == RequestChain.Source.ENTRY_POINT) {
+        if (step.source() == RouterMiddlewareServiceChain.Source.ENTRY_POINT) {
             return HeaderForwardingRequirements.repeating(fingerprint(middleware), doubt.get());
         }
         return getsVisitorAddress(middleware)
@@ -188,7 +188,7 @@ public record HeaderForwardingPolicy(DiscoveryRules rules, NodeAddresses nodes, 
      * Judges the address lists of a router. The first node can apply one list in the owner's place, if every request
      * passes that list and it lets the nodes themselves in.
      */
-    private HeaderForwardingRequirements ofLists(List<RequestChain> passages) {
+    private HeaderForwardingRequirements ofLists(List<RouterMiddlewareServiceChain> passages) {
         List<List<Middleware>> byPassage =
                 passages.stream().map(this::lists).distinct().toList();
         List<Middleware> lists =
@@ -221,10 +221,10 @@ public record HeaderForwardingPolicy(DiscoveryRules rules, NodeAddresses nodes, 
                         .allowing(ranges.getFirst());
     }
 
-    private List<Middleware> lists(RequestChain passage) {
+    private List<Middleware> lists(RouterMiddlewareServiceChain passage) {
         return passage.steps().stream()
                 .filter(step -> isList(step.middleware()) && !isHarmless(step))
-                .map(RequestChain.Step::middleware)
+                .map(RouterMiddlewareServiceChain.Step::middleware)
                 .toList();
     }
 
@@ -252,15 +252,15 @@ public record HeaderForwardingPolicy(DiscoveryRules rules, NodeAddresses nodes, 
      * Returns the kind of middleware, such as a login, that may answer in place of the application when a request
      * passes one of these middleware chains.
      */
-    static GuardMiddlewareKind guardOf(List<RequestChain> passages) {
+    static InterceptingMiddlewareKind guardOf(List<RouterMiddlewareServiceChain> passages) {
         return passages.stream()
                 .flatMap(passage -> passage.middlewares().stream())
                 .filter(one -> one.guards() && !isList(one))
                 .map(one -> one.type().matches("(basic|digest|forward)auth")
-                        ? GuardMiddlewareKind.LOGIN
-                        : GuardMiddlewareKind.OTHER)
+                        ? InterceptingMiddlewareKind.LOGIN
+                        : InterceptingMiddlewareKind.OTHER)
                 .max(Comparator.naturalOrder())
-                .orElse(GuardMiddlewareKind.NONE);
+                .orElse(InterceptingMiddlewareKind.NONE);
     }
 
     private static String fingerprint(Middleware middleware) {

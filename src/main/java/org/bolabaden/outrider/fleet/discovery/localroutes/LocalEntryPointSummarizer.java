@@ -11,7 +11,7 @@ import org.bolabaden.outrider.fleet.discovery.advertised.EntryPointSummary;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.files.Sha256;
 
@@ -44,7 +44,7 @@ public record LocalEntryPointSummarizer(TraefikConfig config, List<String> nodes
 
     private EntryPointSummary.Port summary(EntryPoint entryPoint) {
         List<Middleware> middlewares =
-                RequestChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), entryPoint.middlewares());
+                RouterChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), entryPoint.middlewares());
         return new EntryPointSummary.Port(
                 entryPoint.port() + (entryPoint.udp() ? "/udp" : ""),
                 entryPoint.name(),

@@ -9,10 +9,10 @@ import org.bolabaden.outrider.fleet.ownership.NodeSubdomainMatcher;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
+import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.observe.PrintableText;
@@ -47,7 +47,7 @@ public record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig 
         Optional<String> byTls = ofTls(router);
         boolean namesNone =
                 rule.get().hosts().isEmpty() && HostPatterns.in(rule.get()).isEmpty();
-        if (byTls.isEmpty() && (namesNone || rule.get().reachOfAnyHost() != RuleCoverage.NOTHING)) {
+        if (byTls.isEmpty() && (namesNone || rule.get().reachOfAnyHost() != RuleHostCoverage.NOTHING)) {
             return Optional.of("its rule is not limited to a host name");
         }
         return byTls;
@@ -56,7 +56,7 @@ public record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig 
     private boolean onlyRedirects(Router router) {
         List<String> own = router.middlewares();
         return router.service().equals("noop@internal")
-                && RequestChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), own).stream()
+                && RouterChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), own).stream()
                         .anyMatch(Middleware::redirects);
     }
 

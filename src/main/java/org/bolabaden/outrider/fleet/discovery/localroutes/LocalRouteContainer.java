@@ -4,8 +4,8 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
+import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
+import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
@@ -51,7 +51,7 @@ public record LocalRouteContainer(
         UNKNOWN
     }
 
-    static LocalRouteContainer of(List<RequestChain> passages) {
+    static LocalRouteContainer of(List<RouterMiddlewareServiceChain> passages) {
         List<TraefikService> ends = passages.stream()
                 .filter(passage -> !passage.services().isEmpty())
                 .map(passage -> passage.services().getLast())
@@ -63,7 +63,7 @@ public record LocalRouteContainer(
         return new LocalRouteContainer(
                 ports.size() == urls.size() ? kind(ends) : Kind.UNKNOWN,
                 ports.stream().distinct().sorted().toList(),
-                HeaderForwardingPolicy.guardOf(passages) != GuardMiddlewareKind.NONE,
+                HeaderForwardingPolicy.guardOf(passages) != InterceptingMiddlewareKind.NONE,
                 passages.stream()
                         .flatMap(passage -> passage.middlewares().stream())
                         .anyMatch(middleware -> CALL_OUT.contains(middleware.type())),

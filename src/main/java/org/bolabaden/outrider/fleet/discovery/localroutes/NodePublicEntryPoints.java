@@ -4,7 +4,7 @@ import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
  * @param url where the one for HTTPS is reached, or else the other
  * @param plainUrl where the one for plain HTTP is reached
  */
-public record NodePublicEntryPoints(EntryPoints names, URI url, Optional<URI> plainUrl) {
+public record NodePublicEntryPoints(TraefikEntryPointNames names, URI url, Optional<URI> plainUrl) {
     private static final int HTTPS = 443;
     private static final int HTTP = 80;
 
@@ -32,7 +32,7 @@ public record NodePublicEntryPoints(EntryPoints names, URI url, Optional<URI> pl
             Optional<String> plain = named.httpEntryPoint()
                     .or(() -> EntryPoint.forVisitors(url.getPort() < 0 ? HTTP : url.getPort(), "web", entryPoints));
             return new NodePublicEntryPoints(
-                    new EntryPoints(Optional.empty(), plain, false, false), url, Optional.of(url));
+                    new TraefikEntryPointNames(Optional.empty(), plain, false, false), url, Optional.of(url));
         }
         int port = url.getPort() < 0 ? HTTPS : url.getPort();
         Optional<String> secure =
@@ -45,7 +45,7 @@ public record NodePublicEntryPoints(EntryPoints names, URI url, Optional<URI> pl
         boolean asTheyAre = there.filter(own -> own.port() == port).isPresent();
         Optional<Integer> plainPort = plain.map(entryPoints::get).map(EntryPoint::port);
         return new NodePublicEntryPoints(
-                new EntryPoints(
+                new TraefikEntryPointNames(
                         secure,
                         plain,
                         there.filter(EntryPoint::tls).isPresent(),

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
@@ -31,7 +31,7 @@ record ReplicaModeLabels(Map<String, ReplicaMode> said, Map<String, String> kept
         ReplicaModeLabels labels = new ReplicaModeLabels(new HashMap<>(), new HashMap<>());
         boolean anySays = config.http().middlewares().values().stream()
                 .anyMatch(middleware -> settingOf(middleware).findAny().isPresent());
-        RequestChainResolver chains = new RequestChainResolver(config);
+        RouterChainResolver chains = new RouterChainResolver(config);
         for (Router router : config.http().routers().values()) {
             ReplicaMode labelled = rules.labelled().getOrDefault(router.shortName(), ReplicaMode.UNSAID);
             Set<String> hosts = hosts(router, rules);

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
+import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
 
 /**
  * The guards in front of a router's container, in the form in which the nodes compare their copies. Pure.
  *
  * @param passages all ways that the router's requests can take
  */
-record RouterAccessControls(List<RequestChain> passages) {
+record RouterAccessControls(List<RouterMiddlewareServiceChain> passages) {
     /** Returns the guards other than address lists, which the nodes compare by their ranges. */
     List<AccessMiddleware> named() {
         return guards().filter(one -> !HeaderForwardingPolicy.isList(one))

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.discovery.advertised.HostPatternSharingRepor
 import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
@@ -79,7 +79,7 @@ public record RouterSharingRules(NodeName self, DiscoveryRules names, NodeAddres
 
     public Judged judge(
             TraefikConfig config, Optional<TraefikVersion> version, NodePublicEntryPoints edge, Instant now) {
-        RequestChainResolver chains = new RequestChainResolver(config);
+        RouterChainResolver chains = new RouterChainResolver(config);
         List<EntryPointRouters> entryPoints = Stream.of(EntryPointScheme.values())
                 .flatMap(scheme -> edge
                         .entryPoint(scheme, config)

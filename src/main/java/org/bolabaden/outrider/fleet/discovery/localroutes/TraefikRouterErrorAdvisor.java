@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
@@ -32,7 +32,7 @@ import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
  * @param labelled gives the names of the running containers that have a label with that beginning
  */
 public record TraefikRouterErrorAdvisor(
-        NodeName self, TraefikConfig traefik, EntryPoints visitors, Function<String, List<String>> labelled) {
+        NodeName self, TraefikConfig traefik, TraefikEntryPointNames visitors, Function<String, List<String>> labelled) {
 
     private static final Pattern NO_ENTRY_POINT = Pattern.compile("entryPoint \"([^\"]*)\" doesn't exist");
     private static final Pattern NO_MIDDLEWARE = Pattern.compile("middleware \"([^\"]*)\" does not exist");

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -49,7 +49,7 @@ public final class LocalSniClaims {
             PassthroughSharingPolicy policy) {
         this.entryPoints = PassthroughEntryPoint.all(config, visitors);
         this.policy = policy;
-        this.faults = new RouterPassthroughEligibility(config, new RequestChainResolver(config), visitors);
+        this.faults = new RouterPassthroughEligibility(config, new RouterChainResolver(config), visitors);
         this.oldRules = config.oldRules().orElse(false);
         this.guardsByRouter =
                 version.filter(TraefikVersion::checksTlsOptionsByRouter).isPresent();
@@ -140,8 +140,8 @@ public final class LocalSniClaims {
                                 .toList(),
                         policy.copies(host),
                         guardsByRouter && kind == SniClaim.Kind.CLIENT_CERTIFICATE
-                                ? MisdirectedRequestPaths.of(routers, host)
-                                : MisdirectedRequestPaths.WHOLE_HOST));
+                                ? Http421RequestRule.of(routers, host)
+                                : Http421RequestRule.WHOLE_HOST));
         containers.put(
                 name, routers.stream().flatMap(faults::containers).distinct().toList());
         routers.stream()

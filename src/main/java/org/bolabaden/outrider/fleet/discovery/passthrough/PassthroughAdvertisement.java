@@ -23,14 +23,14 @@ public final class PassthroughAdvertisement {
             new PassthroughAdvertisement(List.of(), SniForwardingLeases.NONE);
 
     private final List<SniClaim> claims;
-    private final List<RecentlyStoppedSni> stopped;
+    private final List<SniNameReservation> stopped;
     private final SniForwardingLeases leases;
 
     PassthroughAdvertisement(List<SniClaim> claims, SniForwardingLeases leases) {
         this(claims, List.of(), leases);
     }
 
-    PassthroughAdvertisement(List<SniClaim> claims, List<RecentlyStoppedSni> stopped, SniForwardingLeases leases) {
+    PassthroughAdvertisement(List<SniClaim> claims, List<SniNameReservation> stopped, SniForwardingLeases leases) {
         this.stopped = List.copyOf(stopped);
         this.claims = List.copyOf(claims);
         this.leases = leases;
@@ -40,12 +40,12 @@ public final class PassthroughAdvertisement {
         return claims;
     }
 
-    public List<RecentlyStoppedSni> stopped() {
+    public List<SniNameReservation> stopped() {
         return stopped;
     }
 
     /** Returns these offers with other names. */
-    public PassthroughAdvertisement with(List<SniClaim> others, List<RecentlyStoppedSni> othersStopped) {
+    public PassthroughAdvertisement with(List<SniClaim> others, List<SniNameReservation> othersStopped) {
         return new PassthroughAdvertisement(others, othersStopped, leases);
     }
 
@@ -53,9 +53,9 @@ public final class PassthroughAdvertisement {
     public PassthroughAdvertisement after(LocalSniClaims found, StoppedContainerClaimRetention rule) {
         Instant now = rule.now().truncatedTo(ChronoUnit.MILLIS);
         Set<SniName> present = found.claims().stream().map(SniClaim::name).collect(Collectors.toSet());
-        Stream<RecentlyStoppedSni> guarded = claims.stream()
+        Stream<SniNameReservation> guarded = claims.stream()
                 .filter(claim -> claim.isGuarded() && claim.standing() != SniClaim.Standing.OWN)
-                .map(claim -> new RecentlyStoppedSni(claim.name(), claim.kind(), claim.priority(), claim.since(), now));
+                .map(claim -> new SniNameReservation(claim.name(), claim.kind(), claim.priority(), claim.since(), now));
         return with(
                 dated(found.claims(), _ -> now),
                 Stream.concat(stopped.stream(), guarded)

@@ -63,7 +63,7 @@ public final class PassthroughJson {
         if (claim.copies().isSaid()) {
             into.withObjectProperty("notes").put("copies", claim.copies().word());
         }
-        if (!claim.paths().equals(MisdirectedRequestPaths.WHOLE_HOST)) {
+        if (!claim.paths().equals(Http421RequestRule.WHOLE_HOST)) {
             ArrayNode paths = into.withObjectProperty("notes").putArray("paths");
             claim.paths()
                     .forEach(one ->
@@ -96,8 +96,8 @@ public final class PassthroughJson {
                 leases(from));
     }
 
-    private static RecentlyStoppedSni stopped(JsonNode from) {
-        return new RecentlyStoppedSni(
+    private static SniNameReservation stopped(JsonNode from) {
+        return new SniNameReservation(
                 name(from),
                 constant(from.path("kind"), SniClaim.Kind.values()).orElse(SniClaim.Kind.TCP),
                 from.path("priority").asInt(),
@@ -148,14 +148,14 @@ public final class PassthroughJson {
                         .map(PassthroughJson::printable)
                         .toList(),
                 ReplicaMode.reported(from.at("/notes/copies").asText()),
-                MisdirectedRequestPaths.orWholeHost(from.at("/notes/paths")
+                Http421RequestRule.orWholeHost(from.at("/notes/paths")
                         .valueStream()
                         .map(PassthroughJson::paths)
                         .toList()));
     }
 
-    private static MisdirectedRequestPaths paths(JsonNode from) {
-        return new MisdirectedRequestPaths(
+    private static Http421RequestRule paths(JsonNode from) {
+        return new Http421RequestRule(
                 from.path("condition").asText(), from.path("priority").asInt(Integer.MAX_VALUE));
     }
 

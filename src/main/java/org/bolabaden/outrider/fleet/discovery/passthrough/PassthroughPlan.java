@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.ActiveReplicaChoice;
+import org.bolabaden.outrider.config.registry.ElectedActiveReplica;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
@@ -127,7 +127,7 @@ final class PassthroughPlan {
     Map<PassthroughPortProber.Port, PassthroughPortProber.Request> allQuestions() {
         Map<PassthroughPortProber.Port, PassthroughPortProber.Request> all = questions();
         sharedHere()
-                .flatMap(choice -> HaproxyRelayRouting.ownPort(choice).stream())
+                .flatMap(choice -> SniFailoverRelayRouting.ownPort(choice).stream())
                 .forEach(port -> all.put(port, fleet.relays().ownTest()));
         return all;
     }
@@ -137,7 +137,7 @@ final class PassthroughPlan {
     }
 
     /** Returns the fleet's choice among the name's copies, if this node follows it. */
-    Optional<ActiveReplicaChoice> turn(SniName name) {
+    Optional<ElectedActiveReplica> turn(SniName name) {
         return choices.stream()
                 .filter(choice -> choice.name().equals(name))
                 .findFirst()
@@ -156,7 +156,7 @@ final class PassthroughPlan {
         for (SniRouteDecision choice : choices) {
             SniRouterBuilder routing =
                     new SniRouterBuilder(choice, leases, usable.getOrDefault(choice.name(), Set.of()), portTests);
-            HaproxyRelayRouting relay = new HaproxyRelayRouting(choice, listening, portTests);
+            SniFailoverRelayRouting relay = new SniFailoverRelayRouting(choice, listening, portTests);
             routing.router().map(relay::relayed).ifPresent(router -> tcp.put(choice.name(), router));
             relay.ownRouter().ifPresent(aboveLabels::add);
             relay.whyLasting().ifPresent(why -> lasting.put(choice.name(), why));

@@ -23,12 +23,12 @@ public final class PassthroughRouting {
     private final PassthroughAdvertisement offers;
     private final PassthroughStateFile.Content toStore;
     private final PassthroughObservedState facts;
-    private final List<HaproxyRelay> relays;
+    private final List<SniFailoverRelay> relays;
 
     private PassthroughRouting(
             Optional<LocalSniClaims> local,
             List<SniClaim> claims,
-            List<RecentlyStoppedSni> stopped,
+            List<SniNameReservation> stopped,
             PassthroughPeers fleet,
             PassthroughObservedState facts,
             Instant now) {
@@ -40,7 +40,7 @@ public final class PassthroughRouting {
         Optional<PassthroughPlan> acting = facts.purging() ? Optional.empty() : plan;
         this.outcome = acting.map(known -> known.outcome(stored, facts.portTests(), facts.listening()));
         this.relays = fleet.relays().all().stream()
-                .map(relay -> new HaproxyRelay(
+                .map(relay -> new SniFailoverRelay(
                         relay.name(), relay.links(), acting.flatMap(known -> known.turn(relay.name()))))
                 .toList();
         // Without a directory for Traefik there is no router file, and so no router to wait for.
@@ -102,7 +102,7 @@ public final class PassthroughRouting {
     }
 
     /** Returns the relays for HAProxy, each with its turn. */
-    public List<HaproxyRelay> relays() {
+    public List<SniFailoverRelay> relays() {
         return relays;
     }
 

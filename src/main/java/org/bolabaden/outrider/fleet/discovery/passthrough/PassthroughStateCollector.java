@@ -24,7 +24,7 @@ public final class PassthroughStateCollector implements AutoCloseable {
     private final Runnable changed;
     private final PassthroughStateFile disk;
     private final MonitoredStateWriter kept;
-    private final PassthroughChecks checks;
+    private final PassthroughConnectivityProber checks;
 
     private volatile PassthroughStateFile.Content stored;
     private volatile OptionalLong loaded = OptionalLong.empty();
@@ -55,7 +55,7 @@ public final class PassthroughStateCollector implements AutoCloseable {
         this.kept = new MonitoredStateWriter(
                 events, "no new host name gets TLS passthrough, and none moves to another node");
         this.stored = disk.read();
-        this.checks = new PassthroughChecks(stored.proven(), relaysInUse(templates), edges, changed, events);
+        this.checks = new PassthroughConnectivityProber(stored.proven(), relaysInUse(templates), edges, changed, events);
         this.purging = stored.leases().serial() == 0 && passesOn(templates);
     }
 

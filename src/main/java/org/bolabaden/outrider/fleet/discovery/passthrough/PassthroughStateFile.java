@@ -22,18 +22,18 @@ public record PassthroughStateFile(Path path) {
     private record Stored(
             long serial,
             long retired,
-            List<LeaseJson> asked,
-            List<LeaseJson> ending,
-            List<LeaseJson> granted,
+            List<SniForwardingLeaseJson> asked,
+            List<SniForwardingLeaseJson> ending,
+            List<SniForwardingLeaseJson> granted,
             List<TestedPort> proven)
             implements JsonRecord {
         Content toContent() {
             return new Content(
                     new SniForwardingLeases(
                             serial,
-                            LeaseJson.toLeases(asked),
-                            LeaseJson.toLeases(ending),
-                            LeaseJson.toLeases(granted),
+                            SniForwardingLeaseJson.toLeases(asked),
+                            SniForwardingLeaseJson.toLeases(ending),
+                            SniForwardingLeaseJson.toLeases(granted),
                             retired),
                     proven.stream()
                             .map(one -> new PassthroughPortProber.Port(
@@ -66,9 +66,9 @@ public record PassthroughStateFile(Path path) {
                 new Stored(
                         leases.serial(),
                         leases.retired(),
-                        LeaseJson.of(leases.asked()),
-                        LeaseJson.of(leases.ending()),
-                        LeaseJson.of(leases.granted()),
+                        SniForwardingLeaseJson.of(leases.asked()),
+                        SniForwardingLeaseJson.of(leases.ending()),
+                        SniForwardingLeaseJson.of(leases.granted()),
                         content.proven().stream()
                                 .map(one -> new TestedPort(
                                         one.address().host(), one.address().port(), one.number()))

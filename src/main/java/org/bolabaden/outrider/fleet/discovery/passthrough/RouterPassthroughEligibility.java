@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 
 /** Says what keeps a router from being passed through, whichever of its names is asked for. Pure. */
-record RouterPassthroughEligibility(TraefikConfig config, RequestChainResolver chains, Optional<String> visitors) {
+record RouterPassthroughEligibility(TraefikConfig config, RouterChainResolver chains, Optional<String> visitors) {
 
     /**
      * Returns the reasons why the TCP router, or a part of it, yields no server name that this node could announce to
@@ -130,7 +130,7 @@ record RouterPassthroughEligibility(TraefikConfig config, RequestChainResolver c
         return passages(router).flatMap(passage -> passage.services().stream());
     }
 
-    private Stream<RequestChain> passages(Router router) {
+    private Stream<RouterMiddlewareServiceChain> passages(Router router) {
         return router.entryPoints().stream().limit(1).flatMap(name -> chains.passages(router, name).stream());
     }
 }

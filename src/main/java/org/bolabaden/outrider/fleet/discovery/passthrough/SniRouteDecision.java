@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.ActiveReplicaChoice;
+import org.bolabaden.outrider.config.registry.ElectedActiveReplica;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 
@@ -59,7 +59,7 @@ record SniRouteDecision(
     }
 
     /** Returns the fleet's choice among the copies. It does not count while a {@code one-at-a-time} copy in turn has no router, or is no twin. */
-    Optional<ActiveReplicaChoice> turn() {
+    Optional<ElectedActiveReplica> turn() {
         if (own.filter(claim -> !claim.isShared()).isPresent()) {
             return Optional.empty();
         }
@@ -80,7 +80,7 @@ record SniRouteDecision(
                 && turn().filter(turn -> !turn.isAt(fleet.self())).isPresent();
     }
 
-    private List<SniClaimingNode> inTurn(ActiveReplicaChoice turn) {
+    private List<SniClaimingNode> inTurn(ElectedActiveReplica turn) {
         return shared().filter(other -> turn.isAt(other.node())).toList();
     }
 

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
-import org.bolabaden.outrider.fleet.discovery.hops.LoopbackProxyHop;
+import org.bolabaden.outrider.fleet.discovery.hops.HaproxyToLocalTraefikHop;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
 import org.bolabaden.outrider.fleet.ownership.Claim;
@@ -69,7 +69,7 @@ public record DiscoveredServicesMergeResult(
     public static DiscoveredServicesMergeResult of(
             NodeSettings settings, Registry files, Input known, ForwardingMethodSelector hops, SharedRoutes all) {
         HostNameOwnershipRules owners = new HostNameOwnershipRules(files, known.nodes());
-        RejectedHostClaimRules refused = new RejectedHostClaimRules(hops.self(), all.routes(), all.refused());
+        RejectedHostClaimHandler refused = new RejectedHostClaimHandler(hops.self(), all.routes(), all.refused());
         Map<HostNameOrWildcard, HostNameRouters> hosts = HostNameRouters.byHost(hops.self(), hops.offers());
         refused.removeFrom(hosts);
         TcpRouterHosts tcp = TcpRouterHosts.of(hops.self(), hops.offers(), hosts);
@@ -176,12 +176,12 @@ public record DiscoveredServicesMergeResult(
                         NodeCaCertificates.copy(settings),
                         hops.nodes().ofAll(),
                         targets,
-                        new LoopbackProxyHop(hops).targets(),
-                        new LoopbackProxyHop(hops).proven())),
+                        new HaproxyToLocalTraefikHop(hops).targets(),
+                        new HaproxyToLocalTraefikHop(hops).proven())),
                 closed,
                 hops.nodes().ofPeers(),
                 known.authorities(),
-                hops.own().map(NodeRouteAdvertisement::entryPoints).orElse(EntryPoints.UNKNOWN),
+                hops.own().map(NodeRouteAdvertisement::entryPoints).orElse(TraefikEntryPointNames.UNKNOWN),
                 hops.marks());
     }
 

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.passthrough.RecentlyStoppedSni;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniNameReservation;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.ownership.Claim;
@@ -214,7 +214,7 @@ record HostPatternExclusions(
     private static Stream<Rule> withoutOurTls(NodeRouteAdvertisement said) {
         Stream<String> passed = Stream.concat(
                         said.passed().claims().stream().map(SniClaim::name),
-                        said.passed().stopped().stream().map(RecentlyStoppedSni::name))
+                        said.passed().stopped().stream().map(SniNameReservation::name))
                 .filter(name -> name.port() == SniName.VISITORS)
                 .map(SniName::host);
         return Stream.concat(said.closed().stream(), passed)

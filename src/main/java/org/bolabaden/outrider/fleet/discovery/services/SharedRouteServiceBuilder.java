@@ -7,13 +7,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.DiscoveredHostSettings;
+import org.bolabaden.outrider.config.registry.DiscoveredHostnameSettings;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.NodeTraefikBackend;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -42,7 +42,7 @@ record SharedRouteServiceBuilder(
         Map<String, LocalRouteContainer> containers) {
 
     Service of(SharedRoute shared, List<RouteForwardingPlan> variants) {
-        DiscoveredHostSettings wanted = rules.of(shared.route().host().text());
+        DiscoveredHostnameSettings wanted = rules.of(shared.route().host().text());
         Map<BackendId, Backend> backends = new LinkedHashMap<>();
         shared.owners().forEach((node, own) -> {
             if (node.equals(hops.self())
@@ -73,7 +73,7 @@ record SharedRouteServiceBuilder(
                 Optional.of(route(shared, variants, wanted)));
     }
 
-    private Backend backend(ServiceName name, NodeName node, AdvertisedRoute own, DiscoveredHostSettings wanted) {
+    private Backend backend(ServiceName name, NodeName node, AdvertisedRoute own, DiscoveredHostnameSettings wanted) {
         NodeRouteAdvertisement nodeOffers = Objects.requireNonNull(hops.offers().get(node));
         String asked = askedName(own, wanted);
         boolean here = node.equals(hops.self());
@@ -105,7 +105,7 @@ record SharedRouteServiceBuilder(
     }
 
     /** The check in services.yaml may give a pattern a name that its application knows. */
-    private static String askedName(AdvertisedRoute route, DiscoveredHostSettings wanted) {
+    private static String askedName(AdvertisedRoute route, DiscoveredHostnameSettings wanted) {
         return wanted.check()
                 .flatMap(check -> check.request().host())
                 .filter(name -> route.host().covers(name)
@@ -119,7 +119,7 @@ record SharedRouteServiceBuilder(
     }
 
     private DiscoveredRoute route(
-            SharedRoute shared, List<RouteForwardingPlan> variants, DiscoveredHostSettings wanted) {
+            SharedRoute shared, List<RouteForwardingPlan> variants, DiscoveredHostnameSettings wanted) {
         AdvertisedRoute first = shared.route();
         return new DiscoveredRoute(
                 first.router(),
@@ -131,7 +131,7 @@ record SharedRouteServiceBuilder(
                 first.http2(),
                 first.sticky(),
                 variants,
-                hops.own().map(NodeRouteAdvertisement::entryPoints).orElse(EntryPoints.UNKNOWN),
+                hops.own().map(NodeRouteAdvertisement::entryPoints).orElse(TraefikEntryPointNames.UNKNOWN),
                 shared.since(),
                 shared.contesting(),
                 shared.copies(),

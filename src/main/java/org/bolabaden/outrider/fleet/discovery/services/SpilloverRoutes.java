@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
-import org.bolabaden.outrider.fleet.discovery.hops.LoopbackProxyHop;
+import org.bolabaden.outrider.fleet.discovery.hops.HaproxyToLocalTraefikHop;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
 
 /**
@@ -69,6 +69,6 @@ record SpilloverRoutes(
                 .filter(offered -> variant.hopKind() != RouteForwardingPlan.HopKind.HEADERS
                         || (offered.needs().level() == HeaderForwardingRequirements.Level.NOTHING
                                 && !offered.needs().excused()))
-                .flatMap(_ -> new LoopbackProxyHop(hops).besideOwners(variant));
+                .flatMap(_ -> new HaproxyToLocalTraefikHop(hops).besideOwners(variant));
     }
 }

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -82,12 +82,12 @@ final class AuthMisconfigurations {
     }
 
     private Stream<Middleware> logins(List<String> names) {
-        return RequestChainResolver.flatten(Protocol.HTTP, traefik.http().middlewares(), names).stream()
+        return RouterChainResolver.flatten(Protocol.HTTP, traefik.http().middlewares(), names).stream()
                 .filter(middleware -> LOGINS.contains(middleware.type()));
     }
 
     private boolean isOpen(Router router) {
-        return RequestChainResolver.flatten(Protocol.HTTP, traefik.http().middlewares(), router.middlewares()).stream()
+        return RouterChainResolver.flatten(Protocol.HTTP, traefik.http().middlewares(), router.middlewares()).stream()
                 .noneMatch(middleware -> middleware.guards() || middleware.redirects());
     }
 

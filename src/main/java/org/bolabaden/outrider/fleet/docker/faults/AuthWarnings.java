@@ -8,11 +8,11 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.FaultCauseProvider;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 
 /** Gives the verdict the {@link AuthMisconfigurations} of this node. It looks again only when the containers or Traefik's configuration change. */
-public final class AuthWarnings implements Stage, FaultCauseProvider {
+public final class AuthWarnings implements Stage, DiagnosticsProvider {
     private final Supplier<List<Container>> containers;
     private final Supplier<Optional<TraefikConfig>> traefik;
     private final MemoizedResult<List<Cause>> notes = new MemoizedResult<>();

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.fleet.docker.ComposePortsLine;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
-import org.bolabaden.outrider.fleet.traefik.model.RequestChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -31,7 +31,7 @@ public record UnreachableAuthServerAdvice(
 
     /** Returns the remedy for a host whose visitors get 500; empty if no such login server lies on its way. */
     public Optional<String> remedyFor(String host) {
-        RequestChainResolver chains = new RequestChainResolver(traefik);
+        RouterChainResolver chains = new RouterChainResolver(traefik);
         return traefik.http().routers().values().stream()
                 .filter(router -> router.rule()
                         .filter(rule -> rule.hosts().contains(host))

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.ActiveReplicaChoice;
+import org.bolabaden.outrider.config.registry.ElectedActiveReplica;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -70,7 +70,7 @@ public record ContainerServices(
         if (backends.isEmpty()) {
             service = service.with(
                     pool.copies(),
-                    Optional.of(ActiveReplicaChoice.none("none of its containers is running")),
+                    Optional.of(ElectedActiveReplica.none("none of its containers is running")),
                     backends);
         }
         return bound

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
@@ -43,18 +43,18 @@ public final class ContainerRequestedHosts {
     }
 
     static int port(EntryPointScheme scheme) {
-        return scheme == EntryPointScheme.HTTPS ? RequestedHostPortTable.HTTPS : RequestedHostPortTable.HTTP;
+        return scheme == EntryPointScheme.HTTPS ? RequestedHostsAndPorts.HTTPS : RequestedHostsAndPorts.HTTP;
     }
 
     /**
-     * Returns the rows for the {@link RequestedHostPortTable}.
+     * Returns the rows for the {@link RequestedHostsAndPorts}.
      *
      * @param traefik this node's Traefik; until it was read, the offers that an earlier process saved stand for it
      */
-    public Stream<RequestedHostPort> all(FleetRouteClaims claims, Optional<TraefikConfig> traefik) {
+    public Stream<RequestedHostOrPort> all(FleetRouteClaims claims, Optional<TraefikConfig> traefik) {
         NodeName self = fleet.self();
-        EntryPoints visitors =
-                fleet.own().map(NodeRouteAdvertisement::entryPoints).orElse(EntryPoints.UNKNOWN);
+        TraefikEntryPointNames visitors =
+                fleet.own().map(NodeRouteAdvertisement::entryPoints).orElse(TraefikEntryPointNames.UNKNOWN);
         return Stream.of(
                         traefik.stream()
                                 .flatMap(config ->
@@ -84,13 +84,13 @@ public final class ContainerRequestedHosts {
                 .findFirst();
     }
 
-    private Stream<RequestedHostPort> ofTraefik(NodeName node, NodeRouteAdvertisement offers, FleetRouteClaims claims) {
-        Stream<RequestedHostPort> home = offers.home().stream()
+    private Stream<RequestedHostOrPort> ofTraefik(NodeName node, NodeRouteAdvertisement offers, FleetRouteClaims claims) {
+        Stream<RequestedHostOrPort> home = offers.home().stream()
                 .flatMap(router -> router.schemes().stream()
-                        .map(scheme -> new RequestedHostPort(
+                        .map(scheme -> new RequestedHostOrPort(
                                 router.host().text(),
                                 port(scheme),
-                                RequestedHostPort.Source.HTTP_ROUTER,
+                                RequestedHostOrPort.Source.HTTP_ROUTER,
                                 Optional.of(node),
                                 "for " + router.host(),
                                 Optional.of(atHome(node)))));
@@ -106,21 +106,21 @@ public final class ContainerRequestedHosts {
                 + " 'outrider discovered' on " + node + " says why";
     }
 
-    private Stream<RequestedHostPort> rows(FleetRouteClaims claims, Predicate<Claim> wanted) {
+    private Stream<RequestedHostOrPort> rows(FleetRouteClaims claims, Predicate<Claim> wanted) {
         return claims.all().stream().filter(wanted.and(Claim::runs)).flatMap(this::rows);
     }
 
-    private Stream<RequestedHostPort> rows(Claim claim) {
-        RequestedHostPort.Source source =
+    private Stream<RequestedHostOrPort> rows(Claim claim) {
+        RequestedHostOrPort.Source source =
                 switch (claim.source()) {
-                    case TRAEFIK, CLIENT_CERTIFICATE -> RequestedHostPort.Source.HTTP_ROUTER;
-                    case TCP_ROUTER -> RequestedHostPort.Source.TCP_ROUTER;
-                    case OUTRIDER -> RequestedHostPort.Source.OWN_LABEL;
+                    case TRAEFIK, CLIENT_CERTIFICATE -> RequestedHostOrPort.Source.HTTP_ROUTER;
+                    case TCP_ROUTER -> RequestedHostOrPort.Source.TCP_ROUTER;
+                    case OUTRIDER -> RequestedHostOrPort.Source.OWN_LABEL;
                 };
         String asker = claim.asker().name();
         Optional<String> refusal = refusal(claim);
         return ports(claim)
-                .map(port -> new RequestedHostPort(
+                .map(port -> new RequestedHostOrPort(
                         claim.host().text(), port, source, Optional.of(claim.node()), asker, refusal));
     }
 
@@ -131,7 +131,7 @@ public final class ContainerRequestedHosts {
         }
         return claim.port() > 0
                 ? Stream.of(claim.port())
-                : Stream.of(RequestedHostPortTable.HTTP, RequestedHostPortTable.HTTPS);
+                : Stream.of(RequestedHostsAndPorts.HTTP, RequestedHostsAndPorts.HTTPS);
     }
 
     private Optional<String> refusal(Claim claim) {

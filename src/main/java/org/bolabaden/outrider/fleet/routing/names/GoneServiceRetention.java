@@ -10,17 +10,17 @@ import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.fleet.gone.StoredRouteClaimKey;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 
-/** Keeps the names that are down in the {@link RequestedHostPortTable}, and takes those out that were removed or forgotten. Pure. */
+/** Keeps the names that are down in the {@link RequestedHostsAndPorts}, and takes those out that were removed or forgotten. Pure. */
 public record GoneServiceRetention(GoneServices gone, FleetRouteClaims claims) {
 
     /** Returns the rows of the running containers, corrected for the gone ones. */
-    public Stream<RequestedHostPort> among(Stream<RequestedHostPort> running) {
+    public Stream<RequestedHostOrPort> among(Stream<RequestedHostOrPort> running) {
         Set<String> ended = gone.all().stream()
                 .filter(GoneService::isEnded)
                 .flatMap(this::rows)
                 .map(GoneServiceRetention::request)
                 .collect(Collectors.toSet());
-        List<RequestedHostPort> wanted =
+        List<RequestedHostOrPort> wanted =
                 running.filter(row -> !ended.contains(request(row))).toList();
         Set<String> known = wanted.stream().map(GoneServiceRetention::request).collect(Collectors.toSet());
         return Stream.concat(
@@ -31,21 +31,21 @@ public record GoneServiceRetention(GoneServices gone, FleetRouteClaims claims) {
                         .filter(row -> !known.contains(request(row))));
     }
 
-    private static String request(RequestedHostPort row) {
+    private static String request(RequestedHostOrPort row) {
         return row.node() + " " + row.host() + " " + row.port() + " " + row.asker();
     }
 
-    private Stream<RequestedHostPort> rows(GoneService one) {
+    private Stream<RequestedHostOrPort> rows(GoneService one) {
         StoredRouteClaimKey name = one.name();
-        RequestedHostPort.Source source =
+        RequestedHostOrPort.Source source =
                 switch (name.kind()) {
-                    case ROUTE -> RequestedHostPort.Source.HTTP_ROUTER;
-                    case PASSED -> RequestedHostPort.Source.TCP_ROUTER;
-                    case OWN_LABEL -> RequestedHostPort.Source.OWN_LABEL;
+                    case ROUTE -> RequestedHostOrPort.Source.HTTP_ROUTER;
+                    case PASSED -> RequestedHostOrPort.Source.TCP_ROUTER;
+                    case OWN_LABEL -> RequestedHostOrPort.Source.OWN_LABEL;
                 };
         String asker = name.kind() == StoredRouteClaimKey.Kind.OWN_LABEL ? name.host() : name.asker();
         return ports(one)
-                .map(port -> new RequestedHostPort(
+                .map(port -> new RequestedHostOrPort(
                         name.hasHost() ? name.host() : "",
                         port,
                         source,
@@ -64,6 +64,6 @@ public record GoneServiceRetention(GoneServices gone, FleetRouteClaims claims) {
                 .filter(claim -> claim.node().equals(one.node()) && claim.id().equals(id))
                 .findFirst()
                 .map(ContainerRequestedHosts::ports)
-                .orElseGet(() -> Stream.of(RequestedHostPortTable.HTTP, RequestedHostPortTable.HTTPS));
+                .orElseGet(() -> Stream.of(RequestedHostsAndPorts.HTTP, RequestedHostsAndPorts.HTTPS));
     }
 }

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
@@ -21,14 +21,14 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
  *
  * @param visitors the entry points for visitors
  */
-record RouterRequestedHosts(NodeName self, TraefikConfig traefik, EntryPoints visitors) {
+record RouterRequestedHosts(NodeName self, TraefikConfig traefik, TraefikEntryPointNames visitors) {
 
     /**
-     * Returns the rows for the {@link RequestedHostPortTable}.
+     * Returns the rows for the {@link RequestedHostsAndPorts}.
      *
      * @param refusals gives Outrider's reason for refusing a router its host
      */
-    Stream<RequestedHostPort> all(BiFunction<Router, String, Optional<String>> refusals) {
+    Stream<RequestedHostOrPort> all(BiFunction<Router, String, Optional<String>> refusals) {
         Stream<Router> routers =
                 Stream.concat(traefik.http().routers().values().stream(), traefik.tcp().routers().values().stream());
         return Stream.concat(
@@ -41,15 +41,15 @@ record RouterRequestedHosts(NodeName self, TraefikConfig traefik, EntryPoints vi
                                 Optional.empty())));
     }
 
-    private Stream<RequestedHostPort> of(Router router, BiFunction<Router, String, Optional<String>> refusals) {
+    private Stream<RequestedHostOrPort> of(Router router, BiFunction<Router, String, Optional<String>> refusals) {
         Optional<String> error = router.refusal().map(why -> "Traefik refuses it: " + why);
         Set<String> named = Rule.readOrGuess(router.ruleText()).hosts();
-        RequestedHostPort.Source source = router.protocol() == Protocol.HTTP
-                ? RequestedHostPort.Source.HTTP_ROUTER
-                : RequestedHostPort.Source.TCP_ROUTER;
-        Stream<RequestedHostPort> hosts = (named.isEmpty() ? Stream.of("") : named.stream())
+        RequestedHostOrPort.Source source = router.protocol() == Protocol.HTTP
+                ? RequestedHostOrPort.Source.HTTP_ROUTER
+                : RequestedHostOrPort.Source.TCP_ROUTER;
+        Stream<RequestedHostOrPort> hosts = (named.isEmpty() ? Stream.of("") : named.stream())
                 .flatMap(host -> ports(router)
-                        .map(port -> new RequestedHostPort(
+                        .map(port -> new RequestedHostOrPort(
                                 host,
                                 port,
                                 source,
@@ -59,7 +59,7 @@ record RouterRequestedHosts(NodeName self, TraefikConfig traefik, EntryPoints vi
         return Stream.concat(hosts, domains(router.definition().at("tls"), ports(router), router.shortName(), error));
     }
 
-    private Stream<RequestedHostPort> domains(
+    private Stream<RequestedHostOrPort> domains(
             TraefikConfigTree tls, Stream<Integer> ports, String asker, Optional<String> refusal) {
         List<String> names = tls.at("domains").items().stream()
                 .flatMap(domain ->
@@ -68,8 +68,8 @@ record RouterRequestedHosts(NodeName self, TraefikConfig traefik, EntryPoints vi
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .toList();
         return ports.flatMap(port -> names.stream()
-                .map(name -> new RequestedHostPort(
-                        name, port, RequestedHostPort.Source.TLS_DOMAINS, Optional.of(self), asker, refusal)));
+                .map(name -> new RequestedHostOrPort(
+                        name, port, RequestedHostOrPort.Source.TLS_DOMAINS, Optional.of(self), asker, refusal)));
     }
 
     private Stream<Integer> ports(Router router) {

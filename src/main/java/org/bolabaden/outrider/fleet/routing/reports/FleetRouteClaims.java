@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.passthrough.RecentlyStoppedSni;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniNameReservation;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
@@ -26,7 +26,7 @@ import org.bolabaden.outrider.fleet.ownership.Claim.Sharing;
 import org.bolabaden.outrider.fleet.ownership.Claim.Source;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
+import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +77,7 @@ public record FleetRouteClaims(List<Claim> all, Map<Claim, AdvertisedRoute> rout
         Map<EntryPointScheme, Integer> priorities = new EnumMap<>(EntryPointScheme.class);
         route.variants().forEach((scheme, variant) -> priorities.put(scheme, variant.priority()));
         String host = route.host().text();
-        boolean all = route.whole() || Rule.asWritten(route.rule()).reach(host) == RuleCoverage.ALL;
+        boolean all = route.whole() || Rule.asWritten(route.rule()).reach(host) == RuleHostCoverage.ALL;
         return new Claim(
                 route.host(),
                 0,
@@ -114,7 +114,7 @@ public record FleetRouteClaims(List<Claim> all, Map<Claim, AdvertisedRoute> rout
                 .claim(guard, name.copies(), name.isShared() ? Sharing.SHARED : unshared, name.since(), null);
     }
 
-    private static Claim ofStopped(NodeName node, RecentlyStoppedSni name) {
+    private static Claim ofStopped(NodeName node, SniNameReservation name) {
         return new Passed(node, name.name(), name.kind(), "", name.priority())
                 .claim(Guard.OF_CONNECTIONS, ReplicaMode.UNSAID, Sharing.CLOSED, name.since(), name.gone());
     }

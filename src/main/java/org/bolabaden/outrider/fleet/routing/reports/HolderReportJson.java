@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
 import org.bolabaden.outrider.fleet.holder.ApplicationCopyId;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
 import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
-import org.bolabaden.outrider.fleet.holder.LocalCopyInfo;
+import org.bolabaden.outrider.fleet.holder.ElectionCandidateNote;
 import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
 import org.bolabaden.outrider.fleet.holder.RouteHolderRecord;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
@@ -134,14 +134,14 @@ public record HolderReportJson(
 
     record NoteJson(String kind, PlaceJson place, CopyIdJson copy) implements SkipIfInvalidRecord {
 
-        static NoteJson of(LocalCopyInfo note) {
+        static NoteJson of(ElectionCandidateNote note) {
             return new NoteJson(note.kind().word(), PlaceJson.of(note.place()), CopyIdJson.of(note.id()));
         }
 
-        Stream<LocalCopyInfo> read() {
-            return LowerCaseEnum.of(LocalCopyInfo.Kind.values(), kind).stream()
+        Stream<ElectionCandidateNote> read() {
+            return LowerCaseEnum.of(ElectionCandidateNote.Kind.values(), kind).stream()
                     .filter(_ -> HostName.isValid(copy.node()))
-                    .flatMap(known -> place.read().map(at -> new LocalCopyInfo(known, at, copy.read())));
+                    .flatMap(known -> place.read().map(at -> new ElectionCandidateNote(known, at, copy.read())));
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.ActiveReplicaChoice;
+import org.bolabaden.outrider.config.registry.ElectedActiveReplica;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
@@ -76,7 +76,7 @@ public record ActiveCopyAssignment(ElectionOutcome holdings, DeadAndRenamedNodes
     }
 
     /** A node without a copy may reach the one in turn only by way of another copy's node, which then passes the requests on. */
-    private Optional<ActiveReplicaChoice> among(Service service, ActiveReplicaChoice turn) {
+    private Optional<ElectedActiveReplica> among(Service service, ElectedActiveReplica turn) {
         boolean relayed = service.route().isPresent()
                 && !service.hasLocal()
                 && turn.node().isPresent();

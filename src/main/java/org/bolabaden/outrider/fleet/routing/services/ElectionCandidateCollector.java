@@ -20,7 +20,7 @@ import org.bolabaden.outrider.fleet.holder.ApplicationCopyId;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
 import org.bolabaden.outrider.fleet.holder.ElectionCandidate;
 import org.bolabaden.outrider.fleet.holder.ElectionCandidates;
-import org.bolabaden.outrider.fleet.holder.LocalCopyInfo;
+import org.bolabaden.outrider.fleet.holder.ElectionCandidateNote;
 import org.bolabaden.outrider.fleet.holder.RouteHolderElection;
 import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
 import org.bolabaden.outrider.fleet.ownership.Claim;
@@ -95,7 +95,7 @@ public record ElectionCandidateCollector(
     }
 
     /** Returns the claim's application once for each Compose project that runs it on that node. */
-    private Stream<ApplicationId> applications(Claim claim, List<LocalCopyInfo> notes) {
+    private Stream<ApplicationId> applications(Claim claim, List<ElectionCandidateNote> notes) {
         PortOrHostName place = claim.place();
         ApplicationId application = ApplicationId.of(claim);
         if (place.isPort()) {
@@ -105,7 +105,7 @@ public record ElectionCandidateCollector(
         List<ApplicationId> running = docker.filter(_ -> node.equals(self))
                 .map(states -> states.running(place, application))
                 .orElseGet(() -> notes.stream()
-                        .filter(note -> note.kind() == LocalCopyInfo.Kind.RUNS
+                        .filter(note -> note.kind() == ElectionCandidateNote.Kind.RUNS
                                 && note.place().equals(place)
                                 && note.id().node().equals(node))
                         .map(note -> note.id().application())

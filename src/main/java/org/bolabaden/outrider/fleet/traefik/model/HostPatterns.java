@@ -18,11 +18,11 @@ public final class HostPatterns {
     /** Returns the patterns below which the rule takes names, sorted. A catch-all has none. */
     public static List<HostNameOrWildcard> in(Rule rule) {
         List<HostNameOrWildcard> found = domains(rule)
-                .map(HostMatcherSuffix::pattern)
+                .map(HostPatternDomainSuffix::pattern)
                 .distinct()
                 .sorted()
                 .toList();
-        return found.isEmpty() || rule.reachOfAnyHost() != RuleCoverage.NOTHING
+        return found.isEmpty() || rule.reachOfAnyHost() != RuleHostCoverage.NOTHING
                 ? List.of()
                 : found.stream()
                         .filter(pattern -> example(rule, pattern).isPresent())
@@ -41,12 +41,12 @@ public final class HostPatterns {
                 .findFirst();
     }
 
-    private static Stream<HostMatcherSuffix> domains(Rule rule) {
+    private static Stream<HostPatternDomainSuffix> domains(Rule rule) {
         return switch (rule) {
             case Rule.All all -> all.parts().stream().flatMap(HostPatterns::domains);
             case Rule.Any any -> any.parts().stream().flatMap(HostPatterns::domains);
             case Rule.Not _ -> Stream.empty();
-            case Rule.Matcher matcher -> HostMatcherSuffix.of(matcher).stream();
+            case Rule.Matcher matcher -> HostPatternDomainSuffix.of(matcher).stream();
         };
     }
 
@@ -121,7 +121,7 @@ public final class HostPatterns {
                     ? regex(named.get().replace(".", "[.]"))
                     : NEVER;
         }
-        Optional<HostNameOrWildcard> own = HostMatcherSuffix.of(matcher).map(HostMatcherSuffix::pattern);
+        Optional<HostNameOrWildcard> own = HostPatternDomainSuffix.of(matcher).map(HostPatternDomainSuffix::pattern);
         if (matcher.name().equals("host")) {
             return own.filter(one -> pattern.covers(one.text()))
                     .map(one -> regex("[^.]+", one))

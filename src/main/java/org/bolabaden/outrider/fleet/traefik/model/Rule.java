@@ -115,12 +115,12 @@ public sealed interface Rule {
     }
 
     /** Which of the host's requests the rule takes. */
-    default RuleCoverage reach(String host) {
+    default RuleHostCoverage reach(String host) {
         return switch (this) {
             case All all ->
-                all.parts().stream().map(part -> part.reach(host)).reduce(RuleCoverage.ALL, RuleCoverage::and);
+                all.parts().stream().map(part -> part.reach(host)).reduce(RuleHostCoverage.ALL, RuleHostCoverage::and);
             case Any any ->
-                any.parts().stream().map(part -> part.reach(host)).reduce(RuleCoverage.NOTHING, RuleCoverage::or);
+                any.parts().stream().map(part -> part.reach(host)).reduce(RuleHostCoverage.NOTHING, RuleHostCoverage::or);
             case Not not -> not.part().reach(host).not();
             case Matcher matcher -> RuleMatcherEvaluator.reach(matcher, host);
         };
@@ -128,14 +128,14 @@ public sealed interface Rule {
 
     /** Returns true if the rule may take a request for the host. */
     default boolean mayTake(String host) {
-        return reach(host) != RuleCoverage.NOTHING;
+        return reach(host) != RuleHostCoverage.NOTHING;
     }
 
     /**
      * Returns which requests the rule matches for a host that it does not name. A catch-all, or a rule about paths
      * alone, matches at least some.
      */
-    default RuleCoverage reachOfAnyHost() {
+    default RuleHostCoverage reachOfAnyHost() {
         return reach("no-such-host.invalid");
     }
 

@@ -55,16 +55,16 @@ final class RuleMatcherEvaluator {
                 : Optional.empty();
     }
 
-    static RuleCoverage reach(Matcher matcher, String host) {
+    static RuleHostCoverage reach(Matcher matcher, String host) {
         if (isOfPath(matcher)) {
             return matcher.name().equals("pathprefix") && matcher.argument().equals("/")
-                    ? RuleCoverage.ALL
-                    : RuleCoverage.PATHS;
+                    ? RuleHostCoverage.ALL
+                    : RuleHostCoverage.PATHS;
         }
         return switch (answer(matcher, host, "/")) {
-            case YES -> RuleCoverage.ALL;
-            case PERHAPS -> RuleCoverage.SOME;
-            case NO -> RuleCoverage.NOTHING;
+            case YES -> RuleHostCoverage.ALL;
+            case PERHAPS -> RuleHostCoverage.SOME;
+            case NO -> RuleHostCoverage.NOTHING;
         };
     }
 

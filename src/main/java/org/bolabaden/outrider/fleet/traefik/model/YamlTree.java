@@ -5,14 +5,14 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.yaml.YamlComposer;
+import org.bolabaden.outrider.config.registry.yaml.BoundedYamlParser;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /** Reads YAML into a key tree, with aliases followed and merge keys merged. Every scalar becomes text, as in Traefik. */
-final class YamlTree implements YamlComposer.Builder<JsonNode> {
+final class YamlTree implements BoundedYamlParser.Builder<JsonNode> {
     private static final int MAX_VALUES = 1_000_000;
 
     private YamlTree() {}
@@ -23,7 +23,7 @@ final class YamlTree implements YamlComposer.Builder<JsonNode> {
      * @throws YamlEngineException if it is not valid
      */
     static TraefikConfigTree read(String text) {
-        return new YamlComposer<>(text, new CoreSchema(), MAX_VALUES, new YamlTree())
+        return new BoundedYamlParser<>(text, new CoreSchema(), MAX_VALUES, new YamlTree())
                 .document()
                 .map(TraefikConfigTree::new)
                 .orElse(TraefikConfigTree.MISSING);
@@ -40,9 +40,9 @@ final class YamlTree implements YamlComposer.Builder<JsonNode> {
     }
 
     @Override
-    public JsonNode mapping(Mark at, List<YamlComposer.Pair<JsonNode>> pairs, List<JsonNode> merged, Tag tag) {
+    public JsonNode mapping(Mark at, List<BoundedYamlParser.Pair<JsonNode>> pairs, List<JsonNode> merged, Tag tag) {
         ObjectNode mapping = JsonNodeFactory.instance.objectNode();
-        for (YamlComposer.Pair<JsonNode> pair : pairs) {
+        for (BoundedYamlParser.Pair<JsonNode> pair : pairs) {
             if (mapping.putIfAbsent(pair.key().asText(), pair.value()) != null) {
                 throw new YamlEngineException("duplicate key");
             }

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.FailureReasonMapper;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.ProbeResultDetails;
-import org.bolabaden.outrider.health.probe.protocols.NextStep;
+import org.bolabaden.outrider.health.probe.protocols.NextProberAction;
 import org.bolabaden.outrider.health.probe.protocols.Prober;
 import org.bolabaden.outrider.health.probe.socket.CheckSocket;
 import org.bolabaden.outrider.health.probe.socket.CheckSocket.Readiness;
@@ -36,7 +36,7 @@ final class CheckConnection extends DeadlineTask {
     private record Preparing(Talking talking) implements Stage {}
 
     /** A port check has connected, and now waits to see whether the peer hangs up. */
-    private record Staying(PeerCloseWaitPolicy watch) implements Stage {}
+    private record Staying(BackendHangupDetectionPolicy watch) implements Stage {}
 
     private record Ended() implements Stage {}
 
@@ -61,7 +61,7 @@ final class CheckConnection extends DeadlineTask {
     ProbeResultDetails observed = ProbeResultDetails.NOTHING;
 
     /** Set only for a plain port check, which at times waits to see whether the peer hangs up. */
-    private final @Nullable PeerCloseWaitPolicy watch;
+    private final @Nullable BackendHangupDetectionPolicy watch;
 
     /** Set only for a check that goes through a node's edge. */
     private final @Nullable HandshakeDelayTracker edge;
@@ -257,7 +257,7 @@ final class CheckConnection extends DeadlineTask {
         }
     }
 
-    private void stay(PeerCloseWaitPolicy peer) throws IOException {
+    private void stay(BackendHangupDetectionPolicy peer) throws IOException {
         if (peer.isDue()) {
             stage = new Staying(peer);
             long until = host.now() + connectNanos + HANGS_UP_WITHIN;
@@ -269,7 +269,7 @@ final class CheckConnection extends DeadlineTask {
         }
     }
 
-    private void hear(PeerCloseWaitPolicy peer) throws IOException {
+    private void hear(BackendHangupDetectionPolicy peer) throws IOException {
         int read = channel.read(host.scratch.clear());
         if (read > 0) {
             peer.spoke();
@@ -309,31 +309,31 @@ final class CheckConnection extends DeadlineTask {
 
     private void introduce(Talking talking) throws IOException {
         stage = talking;
-        NextStep turn = talking.conversation.connected(target.startedAt, observed);
+        NextProberAction turn = talking.conversation.connected(target.startedAt, observed);
         follow(talking, turn);
-        if (turn instanceof NextStep.Listen && talking.wire instanceof TlsConnection) {
+        if (turn instanceof NextProberAction.Listen && talking.wire instanceof TlsConnection) {
             // The peer's first bytes may have arrived with the end of the TLS handshake.
             read(talking);
         }
     }
 
-    private void follow(Talking talking, NextStep turn) throws IOException {
+    private void follow(Talking talking, NextProberAction turn) throws IOException {
         status = talking.conversation.status();
         switch (turn) {
-            case NextStep.Listen listen -> await(Readiness.READABLE);
-            case NextStep.Say say -> say(talking, say);
-            case NextStep.Prepare prepare -> {
+            case NextProberAction.Listen listen -> await(Readiness.READABLE);
+            case NextProberAction.Say say -> say(talking, say);
+            case NextProberAction.Prepare prepare -> {
                 stage = new Preparing(talking);
                 await(Readiness.NOTHING);
                 host.offLoop(this, prepare.work());
             }
-            case NextStep.Passed passed -> end(null);
-            case NextStep.Reconnect again -> host.running().reconnect(this, again.next());
-            case NextStep.Failed failed -> end(failed.reason());
+            case NextProberAction.Passed passed -> end(null);
+            case NextProberAction.Reconnect again -> host.running().reconnect(this, again.next());
+            case NextProberAction.Failed failed -> end(failed.reason());
         }
     }
 
-    private void say(Talking talking, NextStep.Say request) throws IOException {
+    private void say(Talking talking, NextProberAction.Say request) throws IOException {
         // The kernel takes native memory without another copy. The rare request that does not fit uses the heap.
         boolean fits = request.length() <= host.scratch.capacity();
         ByteBuffer bytes = fits ? host.scratch.clear() : ByteBuffer.allocate(request.length());

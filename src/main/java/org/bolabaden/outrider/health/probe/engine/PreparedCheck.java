@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
 import org.bolabaden.outrider.health.probe.protocols.DnsProber;
 import org.bolabaden.outrider.health.probe.protocols.GrpcProber;
-import org.bolabaden.outrider.health.probe.protocols.Http1OverHttp2;
+import org.bolabaden.outrider.health.probe.protocols.Http1ToHttp2Adapter;
 import org.bolabaden.outrider.health.probe.protocols.HttpProber;
 import org.bolabaden.outrider.health.probe.protocols.Prober;
 import org.bolabaden.outrider.health.probe.protocols.RedisProber;
@@ -138,7 +138,7 @@ final class PreparedCheck {
                 String scheme = tls == null ? "http" : "https";
                 Prober.Source http =
                         HttpProber.Source.of(check.request(), check.expect(), scheme, host, settings.userAgent());
-                yield new PreparedCheck(backend, http2 ? new Http1OverHttp2(http, scheme) : http, tls);
+                yield new PreparedCheck(backend, http2 ? new Http1ToHttp2Adapter(http, scheme) : http, tls);
             }
         };
     }

@@ -69,10 +69,10 @@ final class ScheduledCheck extends DueQueue.Entry {
      * For each address of a port check, the record of whether the server hangs up right after accepting. The outermost
      * check keeps it, since its member checks are recreated for each run.
      */
-    private @Nullable Map<InetSocketAddress, PeerCloseWaitPolicy> hangUps;
+    private @Nullable Map<InetSocketAddress, BackendHangupDetectionPolicy> hangUps;
 
     /** The same record for a check of one IP address, which needs no map. */
-    private @Nullable PeerCloseWaitPolicy hangUpsAtLiteral;
+    private @Nullable BackendHangupDetectionPolicy hangUpsAtLiteral;
 
     ScheduledCheck(PreparedCheck plan, boolean regular) {
         this(plan, regular, null, null, plan.literal);
@@ -122,20 +122,20 @@ final class ScheduledCheck extends DueQueue.Entry {
     }
 
     /** Returns the record of whether the peer at that address hangs up after accepting. */
-    PeerCloseWaitPolicy hangUpsAt(InetSocketAddress peer) {
+    BackendHangupDetectionPolicy hangUpsAt(InetSocketAddress peer) {
         if (partOf == null && plan.literal.isPresent()) {
             if (hangUpsAtLiteral == null) {
-                hangUpsAtLiteral = new PeerCloseWaitPolicy();
+                hangUpsAtLiteral = new BackendHangupDetectionPolicy();
             }
             return hangUpsAtLiteral;
         }
         ScheduledCheck whole = whole();
-        Map<InetSocketAddress, PeerCloseWaitPolicy> known = whole.hangUps;
+        Map<InetSocketAddress, BackendHangupDetectionPolicy> known = whole.hangUps;
         if (known == null || known.size() > MAX_ADDRESSES) {
             known = new HashMap<>(2);
             whole.hangUps = known;
         }
-        return known.computeIfAbsent(peer, any -> new PeerCloseWaitPolicy());
+        return known.computeIfAbsent(peer, any -> new BackendHangupDetectionPolicy());
     }
 
     /** Where to connect to; empty: not resolved yet. */

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 public final class BodyReader {
     public static final int MAX_BODY_BYTES = 64 * 1024;
     /** The body, or its first 64 KiB, lacks what was expected. */
-    static final NextStep MISMATCH = new NextStep.Failed(FailureReason.Kind.BODY_MISMATCH);
+    static final NextProberAction MISMATCH = new NextProberAction.Failed(FailureReason.Kind.BODY_MISMATCH);
 
     private final BodyMatcher matcher;
     private final BodyFraming framing;
@@ -19,18 +19,18 @@ public final class BodyReader {
     }
 
     /** Returns the verdict on an empty body at once; for any other body the check goes on reading. */
-    NextStep begin() {
-        return framing.ended() ? judgement() : NextStep.LISTEN;
+    NextProberAction begin() {
+        return framing.ended() ? judgement() : NextProberAction.LISTEN;
     }
 
-    NextStep feed(ByteBuffer bytes) {
+    NextProberAction feed(ByteBuffer bytes) {
         while (bytes.hasRemaining()) {
             byte read = bytes.get();
             switch (framing.accept(read)) {
                 case DATA -> {
                     seen++;
                     if (matcher.accept(read)) {
-                        return NextStep.PASSED;
+                        return NextProberAction.PASSED;
                     }
                     if (seen == MAX_BODY_BYTES) {
                         return judgement();
@@ -45,14 +45,14 @@ public final class BodyReader {
                 return judgement();
             }
         }
-        return NextStep.LISTEN;
+        return NextProberAction.LISTEN;
     }
 
-    NextStep endOfStream() {
+    NextProberAction endOfStream() {
         return framing.endsWithStream() ? judgement() : HttpProber.TRUNCATED;
     }
 
-    private NextStep judgement() {
-        return matcher.atEnd() ? NextStep.PASSED : MISMATCH;
+    private NextProberAction judgement() {
+        return matcher.atEnd() ? NextProberAction.PASSED : MISMATCH;
     }
 }

@@ -54,12 +54,12 @@ public final class DnsProber implements Prober {
     }
 
     @Override
-    public NextStep connected(Instant now, ProbeResultDetails observed) {
-        return new NextStep.Say(source.query(id));
+    public NextProberAction connected(Instant now, ProbeResultDetails observed) {
+        return new NextProberAction.Say(source.query(id));
     }
 
     @Override
-    public NextStep received(ByteBuffer bytes) {
+    public NextProberAction received(ByteBuffer bytes) {
         ByteBuf piece = Unpooled.copiedBuffer(bytes);
         try {
             answers.writeInbound(
@@ -67,16 +67,16 @@ public final class DnsProber implements Prober {
                             ? Unpooled.wrappedBuffer(Unpooled.copyShort(piece.readableBytes()), piece)
                             : piece);
         } catch (DecoderException garbage) {
-            return new NextStep.Failed(Kind.PROTOCOL);
+            return new NextProberAction.Failed(Kind.PROTOCOL);
         }
         DnsResponse answer = answers.readInbound();
         if (answer == null) {
-            return source.datagrams ? new NextStep.Failed(Kind.PROTOCOL) : NextStep.LISTEN;
+            return source.datagrams ? new NextProberAction.Failed(Kind.PROTOCOL) : NextProberAction.LISTEN;
         }
         try {
             if (answer.id() != id) {
                 // Over UDP this may be a late answer to an earlier user of our port, so the check keeps listening.
-                return source.datagrams ? NextStep.LISTEN : new NextStep.Failed(Kind.PROTOCOL);
+                return source.datagrams ? NextProberAction.LISTEN : new NextProberAction.Failed(Kind.PROTOCOL);
             }
             return source.judge(answer);
         } finally {
@@ -129,7 +129,7 @@ public final class DnsProber implements Prober {
             return datagrams;
         }
 
-        private NextStep judge(DnsResponse answer) {
+        private NextProberAction judge(DnsResponse answer) {
             if (!answer.code().equals(DnsResponseCode.NOERROR)) {
                 // The detail is the code's name as name servers log it: NoError, NXDomain, ServFail.
                 String word = answer.code().toString();
@@ -143,14 +143,14 @@ public final class DnsProber implements Prober {
                 }
                 any = true;
                 if (expected.isEmpty() || is(expected.get(), record)) {
-                    return NextStep.PASSED;
+                    return NextProberAction.PASSED;
                 }
             }
             return failed(answer.isTruncated() ? "truncated" : any ? "mismatch" : "no_record");
         }
 
-        private static NextStep failed(String word) {
-            return new NextStep.Failed(ANSWER, word);
+        private static NextProberAction failed(String word) {
+            return new NextProberAction.Failed(ANSWER, word);
         }
 
         private static boolean is(String wanted, DnsRecord record) {

@@ -65,25 +65,25 @@ public final class GrpcProber implements Http2Prober.Answer {
     }
 
     @Override
-    public NextStep headers(Http2Headers headers, boolean last) {
+    public NextProberAction headers(Http2Headers headers, boolean last) {
         if (status < 200) {
-            NextStep begun = begin(headers);
-            if (begun != NextStep.LISTEN || status < 200) {
+            NextProberAction begun = begin(headers);
+            if (begun != NextProberAction.LISTEN || status < 200) {
                 return begun;
             }
         }
-        return last ? judge(headers.get("grpc-status")) : NextStep.LISTEN;
+        return last ? judge(headers.get("grpc-status")) : NextProberAction.LISTEN;
     }
 
     @Override
-    public NextStep data(ByteBuffer data, boolean last) {
+    public NextProberAction data(ByteBuffer data, boolean last) {
         if (status < 200 || last || data.remaining() > message.remaining()) {
             // A DATA frame is a protocol error if it precedes the headers, exceeds the size limit, or ends the stream:
             // gRPC must end with trailers that give the status.
-            return new NextStep.Failed(Kind.PROTOCOL);
+            return new NextProberAction.Failed(Kind.PROTOCOL);
         }
         message.put(data);
-        return NextStep.LISTEN;
+        return NextProberAction.LISTEN;
     }
 
     @Override
@@ -91,34 +91,34 @@ public final class GrpcProber implements Http2Prober.Answer {
         return status;
     }
 
-    private NextStep begin(Http2Headers headers) {
+    private NextProberAction begin(Http2Headers headers) {
         status = Http2Status.of(headers);
         if (status == 0) {
-            return new NextStep.Failed(Kind.PROTOCOL);
+            return new NextProberAction.Failed(Kind.PROTOCOL);
         }
         if (status < 200) {
-            return NextStep.LISTEN;
+            return NextProberAction.LISTEN;
         }
         if (status != 200) {
-            return new NextStep.Failed(Kind.STATUS, Integer.toString(status));
+            return new NextProberAction.Failed(Kind.STATUS, Integer.toString(status));
         }
         CharSequence type = headers.get("content-type");
         boolean grpc = type != null && type.toString().startsWith("application/grpc");
-        return grpc ? NextStep.LISTEN : new NextStep.Failed(Kind.PROTOCOL);
+        return grpc ? NextProberAction.LISTEN : new NextProberAction.Failed(Kind.PROTOCOL);
     }
 
-    private NextStep judge(@Nullable CharSequence code) {
+    private NextProberAction judge(@Nullable CharSequence code) {
         return switch (code == null ? "" : code.toString()) {
             case "0" -> health(message.flip());
             case "5" -> failed("unknown_service");
             case "12" -> failed("unimplemented");
             case String other when other.matches("[0-9]{1,3}") -> failed("status " + other);
-            default -> new NextStep.Failed(Kind.PROTOCOL);
+            default -> new NextProberAction.Failed(Kind.PROTOCOL);
         };
     }
 
-    private static NextStep failed(String detail) {
-        return new NextStep.Failed(GRPC, detail);
+    private static NextProberAction failed(String detail) {
+        return new NextProberAction.Failed(GRPC, detail);
     }
 
     /** Encodes the health request for a service; the empty name stands for the whole server. */
@@ -143,21 +143,21 @@ public final class GrpcProber implements Http2Prober.Answer {
     }
 
     /** Judges the health response, which must be one whole message. */
-    static NextStep health(ByteBuffer message) {
+    static NextProberAction health(ByteBuffer message) {
         try {
             boolean compressed = message.get() != 0;
             if (compressed || message.getInt() != message.remaining()) {
-                return new NextStep.Failed(Kind.PROTOCOL);
+                return new NextProberAction.Failed(Kind.PROTOCOL);
             }
             return switch ((int) servingStatus(message)) {
                 case 0 -> failed("unknown");
-                case 1 -> NextStep.PASSED;
+                case 1 -> NextProberAction.PASSED;
                 case 2 -> failed("not_serving");
                 case 3 -> failed("unknown_service");
-                default -> new NextStep.Failed(Kind.PROTOCOL);
+                default -> new NextProberAction.Failed(Kind.PROTOCOL);
             };
         } catch (BufferUnderflowException cut) {
-            return new NextStep.Failed(Kind.PROTOCOL);
+            return new NextProberAction.Failed(Kind.PROTOCOL);
         }
     }
 

@@ -37,7 +37,7 @@ final class Http2Prober implements Prober {
     private final Http2ConnectionHandler frames = frames();
     private int stream;
     private int received;
-    private NextStep outcome = NextStep.LISTEN;
+    private NextProberAction outcome = NextProberAction.LISTEN;
 
     /**
      * The HTTP/2 request, which is the same for all checks of a backend.
@@ -56,15 +56,15 @@ final class Http2Prober implements Prober {
     }
 
     /**
-     * Judges an HTTP/2 response as it arrives; {@link NextStep#LISTEN} means undecided. It must not be called after the
+     * Judges an HTTP/2 response as it arrives; {@link NextProberAction#LISTEN} means undecided. It must not be called after the
      * last frame.
      */
     interface Answer {
         /** Takes a block of headers: those of an interim response, of the final response, or the trailers. */
-        NextStep headers(Http2Headers headers, boolean last);
+        NextProberAction headers(Http2Headers headers, boolean last);
 
         /** Takes a piece of the body. The buffer must not be kept. */
-        NextStep data(ByteBuffer data, boolean last);
+        NextProberAction data(ByteBuffer data, boolean last);
 
         /** The HTTP status; 0 while unknown. */
         int status();
@@ -76,7 +76,7 @@ final class Http2Prober implements Prober {
     }
 
     @Override
-    public NextStep connected(Instant now, ProbeResultDetails observed) {
+    public NextProberAction connected(Instant now, ProbeResultDetails observed) {
         // Buffers come from the heap and are never released, because an abandoned check has no chance to release them.
         channel.config().setAllocator(new UnpooledByteBufAllocator(false, true));
         channel.pipeline().addLast(frames);
@@ -98,24 +98,24 @@ final class Http2Prober implements Prober {
         if (asked.cause() != null) {
             throw new IllegalStateException("cannot encode the health check's HTTP/2 request", asked.cause());
         }
-        return new NextStep.Say(unsent());
+        return new NextProberAction.Say(unsent());
     }
 
     @Override
-    public NextStep received(ByteBuffer bytes) {
+    public NextProberAction received(ByteBuffer bytes) {
         received += bytes.remaining();
         if (received > MAX_BYTES) {
-            return new NextStep.Failed(Kind.PROTOCOL);
+            return new NextProberAction.Failed(Kind.PROTOCOL);
         }
         channel.writeInbound(Unpooled.copiedBuffer(bytes));
-        if (outcome != NextStep.LISTEN) {
+        if (outcome != NextProberAction.LISTEN) {
             return outcome;
         }
         if (!channel.isOpen()) {
-            return new NextStep.Failed(Kind.PROTOCOL);
+            return new NextProberAction.Failed(Kind.PROTOCOL);
         }
         byte[] unsent = unsent();
-        return unsent.length == 0 ? NextStep.LISTEN : new NextStep.Say(unsent);
+        return unsent.length == 0 ? NextProberAction.LISTEN : new NextProberAction.Say(unsent);
     }
 
     @Override
@@ -137,14 +137,14 @@ final class Http2Prober implements Prober {
             @Override
             public void onStreamClosed(Http2Stream closed) {
                 // If no verdict came first, our codec closed the stream because it could not understand the peer.
-                decide(new NextStep.Failed(Kind.PROTOCOL));
+                decide(new NextProberAction.Failed(Kind.PROTOCOL));
             }
         });
         return handler;
     }
 
-    private void decide(NextStep step) {
-        if (outcome == NextStep.LISTEN) {
+    private void decide(NextProberAction step) {
+        if (outcome == NextProberAction.LISTEN) {
             outcome = step;
         }
     }
@@ -164,7 +164,7 @@ final class Http2Prober implements Prober {
         @Override
         public void onHeadersRead(
                 ChannelHandlerContext context, int id, Http2Headers headers, int padding, boolean last) {
-            if (outcome == NextStep.LISTEN) {
+            if (outcome == NextProberAction.LISTEN) {
                 decide(answer.headers(headers, last));
             }
         }
@@ -184,7 +184,7 @@ final class Http2Prober implements Prober {
 
         @Override
         public int onDataRead(ChannelHandlerContext context, int id, ByteBuf data, int padding, boolean last) {
-            if (outcome == NextStep.LISTEN) {
+            if (outcome == NextProberAction.LISTEN) {
                 decide(answer.data(data.nioBuffer(), last));
             }
             // Reporting all bytes as consumed lets the peer send as many again.
@@ -193,20 +193,20 @@ final class Http2Prober implements Prober {
 
         @Override
         public void onRstStreamRead(ChannelHandlerContext context, int id, long error) {
-            decide(new NextStep.Failed(Kind.RESET));
+            decide(new NextProberAction.Failed(Kind.RESET));
         }
 
         @Override
         public void onPushPromiseRead(
                 ChannelHandlerContext context, int id, int promised, Http2Headers headers, int padding) {
             // Our settings, which were sent before the request, forbid server push.
-            decide(new NextStep.Failed(Kind.PROTOCOL));
+            decide(new NextProberAction.Failed(Kind.PROTOCOL));
         }
 
         @Override
         public void onGoAwayRead(ChannelHandlerContext context, int lastStream, long error, ByteBuf debug) {
             if (lastStream < stream) {
-                decide(new NextStep.Failed(Kind.RESET));
+                decide(new NextProberAction.Failed(Kind.RESET));
             }
         }
     }

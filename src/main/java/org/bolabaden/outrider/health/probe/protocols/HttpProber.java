@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.routes.HopHeaders;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 import org.jspecify.annotations.Nullable;
@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 public final class HttpProber implements Prober {
     static final int MAX_HEADER_BYTES = 64 * 1024;
     /** The failure for a response that is not HTTP, or is unreasonably long. */
-    static final NextStep MALFORMED = new NextStep.Failed(Kind.PROTOCOL);
+    static final NextProberAction MALFORMED = new NextProberAction.Failed(Kind.PROTOCOL);
     /** The failure for a response that ends in the middle. */
-    static final NextStep TRUNCATED = new NextStep.Failed(Kind.RESET);
+    static final NextProberAction TRUNCATED = new NextProberAction.Failed(Kind.RESET);
     /** The body is compressed, which was not asked for; it is not unpacked. */
-    static final NextStep COMPRESSED = new NextStep.Failed(Kind.PROTOCOL, "compressed");
+    static final NextProberAction COMPRESSED = new NextProberAction.Failed(Kind.PROTOCOL, "compressed");
 
     private static final String VERSION = "HTTP/1.";
     private static final int MAX_REDIRECTS = 5;
@@ -48,23 +48,23 @@ public final class HttpProber implements Prober {
     }
 
     @Override
-    public NextStep connected(Instant now, ProbeResultDetails observed) {
+    public NextProberAction connected(Instant now, ProbeResultDetails observed) {
         return source.said;
     }
 
     @Override
-    public NextStep received(ByteBuffer bytes) {
+    public NextProberAction received(ByteBuffer bytes) {
         while (body == null && bytes.hasRemaining()) {
-            NextStep next = header(bytes.get());
-            if (next != NextStep.LISTEN) {
+            NextProberAction next = header(bytes.get());
+            if (next != NextProberAction.LISTEN) {
                 return next;
             }
         }
-        return body == null ? NextStep.LISTEN : body.feed(bytes);
+        return body == null ? NextProberAction.LISTEN : body.feed(bytes);
     }
 
     @Override
-    public NextStep endOfStream() {
+    public NextProberAction endOfStream() {
         return body == null ? TRUNCATED : body.endOfStream();
     }
 
@@ -73,7 +73,7 @@ public final class HttpProber implements Prober {
         return status;
     }
 
-    private NextStep header(byte read) {
+    private NextProberAction header(byte read) {
         headerBytes++;
         if (headerBytes > MAX_HEADER_BYTES) {
             return MALFORMED;
@@ -88,11 +88,11 @@ public final class HttpProber implements Prober {
         }
         if (read == '\r') {
             carriageReturn = true;
-            return NextStep.LISTEN;
+            return NextProberAction.LISTEN;
         }
         boolean fits = inStatusLine ? statusLine(read) : headerLine(read);
         lineBytes++;
-        return fits ? NextStep.LISTEN : MALFORMED;
+        return fits ? NextProberAction.LISTEN : MALFORMED;
     }
 
     /** Takes one byte of a status line such as {@code HTTP/1.1 200 OK}, and returns false if it does not fit. */
@@ -121,28 +121,28 @@ public final class HttpProber implements Prober {
         return true;
     }
 
-    private NextStep endOfLine() {
+    private NextProberAction endOfLine() {
         int length = lineBytes;
         lineBytes = 0;
         if (inStatusLine) {
             inStatusLine = false;
             headers = wanted.wantsHeaders() ? new HeaderScanner(wanted.headerNames) : null;
-            return length < 12 || status < 100 ? MALFORMED : NextStep.LISTEN;
+            return length < 12 || status < 100 ? MALFORMED : NextProberAction.LISTEN;
         }
         if (length == 0) {
             return endOfHeaders();
         }
         boolean understood = headerLineIsWhole && (headers == null || headers.endOfLine());
         headerLineIsWhole = false;
-        return understood ? NextStep.LISTEN : MALFORMED;
+        return understood ? NextProberAction.LISTEN : MALFORMED;
     }
 
-    private NextStep endOfHeaders() {
+    private NextProberAction endOfHeaders() {
         // Interim responses are skipped, except 101: nothing in HTTP follows it, so it is the final response.
         if (status < 200 && status != 101) {
             inStatusLine = true;
             status = 0;
-            return NextStep.LISTEN;
+            return NextProberAction.LISTEN;
         }
         HeaderScanner seen = headers;
         if (seen != null && wanted.follow && isRedirect(status)) {
@@ -152,21 +152,21 @@ public final class HttpProber implements Prober {
                 return redirected(location.get());
             }
         }
-        NextStep other = seen == null ? NextStep.PASSED : judge(Kind.WRONG_SERVICE, wanted.identity, seen);
-        if (other != NextStep.PASSED) {
+        NextProberAction other = seen == null ? NextProberAction.PASSED : judge(Kind.WRONG_SERVICE, wanted.identity, seen);
+        if (other != NextProberAction.PASSED) {
             return other;
         }
-        if (source.request.countsHops() && status == HopHeaders.ABSENT) {
-            return new NextStep.Failed(Kind.ABSENT);
+        if (source.request.countsHops() && status == NodeForwardingHeaders.ABSENT) {
+            return new NextProberAction.Failed(Kind.ABSENT);
         }
         if (!wanted.expectation.status().contains(status)) {
-            return new NextStep.Failed(Kind.STATUS, Integer.toString(status));
+            return new NextProberAction.Failed(Kind.STATUS, Integer.toString(status));
         }
         if (seen == null) {
-            return NextStep.PASSED;
+            return NextProberAction.PASSED;
         }
-        NextStep headerResult = judge(Kind.HEADER_MISMATCH, wanted.headers, seen);
-        return headerResult == NextStep.PASSED && wanted.wantsBody() ? beginBody(seen) : headerResult;
+        NextProberAction headerResult = judge(Kind.HEADER_MISMATCH, wanted.headers, seen);
+        return headerResult == NextProberAction.PASSED && wanted.wantsBody() ? beginBody(seen) : headerResult;
     }
 
     private static boolean isRedirect(int status) {
@@ -176,31 +176,31 @@ public final class HttpProber implements Prober {
         };
     }
 
-    private NextStep redirected(String location) {
+    private NextProberAction redirected(String location) {
         if (source.redirects == MAX_REDIRECTS) {
-            return new NextStep.Failed(Kind.REDIRECT, "loop");
+            return new NextProberAction.Failed(Kind.REDIRECT, "loop");
         }
         return switch (source.request.redirected(status, location)) {
             case HttpRequest.Redirection.Here here ->
-                new NextStep.Reconnect(new Source(here.request(), wanted, source.redirects + 1));
-            case HttpRequest.Redirection.Elsewhere elsewhere -> new NextStep.Failed(Kind.REDIRECT, "elsewhere");
-            case HttpRequest.Redirection.Nowhere nowhere -> new NextStep.Failed(Kind.REDIRECT, "bad_location");
+                new NextProberAction.Reconnect(new Source(here.request(), wanted, source.redirects + 1));
+            case HttpRequest.Redirection.Elsewhere elsewhere -> new NextProberAction.Failed(Kind.REDIRECT, "elsewhere");
+            case HttpRequest.Redirection.Nowhere nowhere -> new NextProberAction.Failed(Kind.REDIRECT, "bad_location");
         };
     }
 
     /**
      * Passes if all expected headers are present with their values; otherwise fails with the first wrong header's name.
      */
-    private static NextStep judge(Kind kind, Map<String, Predicate<String>> expected, HeaderScanner seen) {
+    private static NextProberAction judge(Kind kind, Map<String, Predicate<String>> expected, HeaderScanner seen) {
         for (Map.Entry<String, Predicate<String>> header : expected.entrySet()) {
             if (seen.values(header.getKey()).stream().noneMatch(header.getValue())) {
-                return new NextStep.Failed(kind, header.getKey());
+                return new NextProberAction.Failed(kind, header.getKey());
             }
         }
-        return NextStep.PASSED;
+        return NextProberAction.PASSED;
     }
 
-    private NextStep beginBody(HeaderScanner seen) {
+    private NextProberAction beginBody(HeaderScanner seen) {
         if (seen.compressed()) {
             return COMPRESSED;
         }
@@ -212,7 +212,7 @@ public final class HttpProber implements Prober {
     /** What an HTTP check sends, as bytes that are ready to go, and what it awaits. */
     public static final class Source implements Prober.Source {
         private final HttpRequest request;
-        private final NextStep.Say said;
+        private final NextProberAction.Say said;
         private final HttpMatcher wanted;
         private final int redirects;
 
@@ -234,7 +234,7 @@ public final class HttpProber implements Prober {
 
         private Source(HttpRequest request, HttpMatcher wanted, int redirects) {
             this.request = request;
-            this.said = new NextStep.Say(request.bytes());
+            this.said = new NextProberAction.Say(request.bytes());
             this.wanted = wanted;
             this.redirects = redirects;
         }

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.routes.HopHeaders;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
 
 /**
  * A request over HTTP/1.x, without a body.
@@ -46,7 +46,7 @@ public record HttpRequest(
 
     /** Returns true if the request has the hop header, so that the node answers itself and forwards to no other. */
     boolean countsHops() {
-        return headers.containsKey(HopHeaders.HEADER);
+        return headers.containsKey(NodeForwardingHeaders.HEADER);
     }
 
     /** Encodes the request as it is sent. */

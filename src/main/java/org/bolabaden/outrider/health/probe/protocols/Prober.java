@@ -17,14 +17,14 @@ public interface Prober {
      * @param now when the check started
      * @param observed what is known of the peer so far
      */
-    NextStep connected(Instant now, ProbeResultDetails observed);
+    NextProberAction connected(Instant now, ProbeResultDetails observed);
 
     /** Takes the next bytes from the peer, at least one. Bytes that the prober leaves in the buffer are lost. */
-    NextStep received(ByteBuffer bytes);
+    NextProberAction received(ByteBuffer bytes);
 
     /** The peer has closed its side. */
-    default NextStep endOfStream() {
-        return new NextStep.Failed(FailureReason.Kind.RESET);
+    default NextProberAction endOfStream() {
+        return new NextProberAction.Failed(FailureReason.Kind.RESET);
     }
 
     /** The HTTP status that came back; 0: none, or another protocol. */

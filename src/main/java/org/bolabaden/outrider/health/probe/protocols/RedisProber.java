@@ -57,30 +57,30 @@ public final class RedisProber implements Prober {
     }
 
     @Override
-    public NextStep connected(Instant now, ProbeResultDetails observed) {
+    public NextProberAction connected(Instant now, ProbeResultDetails observed) {
         return source.introduction(now, asked);
     }
 
     @Override
-    public NextStep received(ByteBuffer bytes) {
+    public NextProberAction received(ByteBuffer bytes) {
         try {
             replies.feed(bytes);
             for (Optional<Reply> reply = replies.next(); reply.isPresent(); reply = replies.next()) {
                 SentCommand question = asked.poll();
                 if (question == null) {
-                    return new NextStep.Failed(Kind.PROTOCOL);
+                    return new NextProberAction.Failed(Kind.PROTOCOL);
                 }
                 Optional<String> wrong = judge(question, reply.get());
                 if (wrong.isPresent()) {
-                    return new NextStep.Failed(isPrimaryInReadPool(wrong.get()) ? Kind.ABSENT : REDIS, wrong.get());
+                    return new NextProberAction.Failed(isPrimaryInReadPool(wrong.get()) ? Kind.ABSENT : REDIS, wrong.get());
                 }
                 if (asked.isEmpty()) {
-                    return NextStep.PASSED;
+                    return NextProberAction.PASSED;
                 }
             }
-            return NextStep.LISTEN;
+            return NextProberAction.LISTEN;
         } catch (RedisProtocolException e) {
-            return new NextStep.Failed(Kind.PROTOCOL);
+            return new NextProberAction.Failed(Kind.PROTOCOL);
         }
     }
 
@@ -157,7 +157,7 @@ public final class RedisProber implements Prober {
         private volatile @Nullable Introduction prepared;
 
         /** The encoded commands of a check, and when their password was read. */
-        private record Introduction(Instant at, NextStep words) {}
+        private record Introduction(Instant at, NextProberAction words) {}
 
         public Source(Check.Redis check) {
             this.check = check;
@@ -177,10 +177,10 @@ public final class RedisProber implements Prober {
             return new RedisProber(this);
         }
 
-        private NextStep introduction(Instant now, Queue<SentCommand> asked) {
+        private NextProberAction introduction(Instant now, Queue<SentCommand> asked) {
             Introduction known = prepared;
             if (known == null || now.minus(MEMORY).isAfter(known.at())) {
-                return new NextStep.Prepare(() -> prepared = new Introduction(now, withPassword()));
+                return new NextProberAction.Prepare(() -> prepared = new Introduction(now, withPassword()));
             }
             asked.addAll(questions);
             return known.words();
@@ -192,7 +192,7 @@ public final class RedisProber implements Prober {
             }
         }
 
-        private NextStep withPassword() {
+        private NextProberAction withPassword() {
             Path file = check.login().orElseThrow().passwordFile();
             try {
                 return commands(Optional.of(SecretFile.line(file, LONGEST_PASSWORD)));
@@ -202,11 +202,11 @@ public final class RedisProber implements Prober {
             }
         }
 
-        private static NextStep unreadable() {
-            return new NextStep.Failed(REDIS, "password_unreadable");
+        private static NextProberAction unreadable() {
+            return new NextProberAction.Failed(REDIS, "password_unreadable");
         }
 
-        private NextStep commands(Optional<String> password) {
+        private NextProberAction commands(Optional<String> password) {
             ByteArrayOutputStream all = new ByteArrayOutputStream();
             for (SentCommand question : questions) {
                 switch (question) {
@@ -221,7 +221,7 @@ public final class RedisProber implements Prober {
                     case INFO -> command(all, List.of("INFO", "replication"));
                 }
             }
-            return new NextStep.Say(all.toByteArray());
+            return new NextProberAction.Say(all.toByteArray());
         }
 
         private static void command(ByteArrayOutputStream out, List<String> words) {

@@ -27,37 +27,37 @@ public final class TcpProber implements Prober {
     }
 
     @Override
-    public NextStep connected(Instant now, ProbeResultDetails observed) {
-        return source.send == null ? NextStep.LISTEN : source.send;
+    public NextProberAction connected(Instant now, ProbeResultDetails observed) {
+        return source.send == null ? NextProberAction.LISTEN : source.send;
     }
 
     @Override
-    public NextStep received(ByteBuffer bytes) {
+    public NextProberAction received(ByteBuffer bytes) {
         seen += bytes.remaining();
         return listener.heard(bytes);
     }
 
     @Override
-    public NextStep endOfStream() {
-        return seen == 0 ? new NextStep.Failed(Kind.RESET) : listener.endOfStream();
+    public NextProberAction endOfStream() {
+        return seen == 0 ? new NextProberAction.Failed(Kind.RESET) : listener.endOfStream();
     }
 
     /** Decides whether the bytes from the peer are the expected ones. */
     private sealed interface Listener {
-        NextStep heard(ByteBuffer bytes);
+        NextProberAction heard(ByteBuffer bytes);
 
-        NextStep endOfStream();
+        NextProberAction endOfStream();
     }
 
     private record AnythingGoes() implements Listener {
         @Override
-        public NextStep heard(ByteBuffer bytes) {
-            return NextStep.PASSED;
+        public NextProberAction heard(ByteBuffer bytes) {
+            return NextProberAction.PASSED;
         }
 
         @Override
-        public NextStep endOfStream() {
-            return NextStep.PASSED;
+        public NextProberAction endOfStream() {
+            return NextProberAction.PASSED;
         }
     }
 
@@ -72,23 +72,23 @@ public final class TcpProber implements Prober {
         }
 
         @Override
-        public NextStep heard(ByteBuffer bytes) {
+        public NextProberAction heard(ByteBuffer bytes) {
             while (bytes.hasRemaining()) {
                 matched = pattern.next(matched, bytes.get());
                 seen++;
                 if (pattern.complete(matched)) {
-                    return NextStep.PASSED;
+                    return NextProberAction.PASSED;
                 }
                 if (seen == MAX_BYTES) {
-                    return new NextStep.Failed(Kind.UNEXPECTED);
+                    return new NextProberAction.Failed(Kind.UNEXPECTED);
                 }
             }
-            return NextStep.LISTEN;
+            return NextProberAction.LISTEN;
         }
 
         @Override
-        public NextStep endOfStream() {
-            return new NextStep.Failed(Kind.UNEXPECTED);
+        public NextProberAction endOfStream() {
+            return new NextProberAction.Failed(Kind.UNEXPECTED);
         }
     }
 
@@ -110,21 +110,21 @@ public final class TcpProber implements Prober {
         }
 
         @Override
-        public NextStep heard(ByteBuffer bytes) {
+        public NextProberAction heard(ByteBuffer bytes) {
             byte[] piece = new byte[Math.min(bytes.remaining(), MAX - heard.size())];
             bytes.get(piece);
             heard.writeBytes(piece);
             boolean full = heard.size() == MAX;
             boolean due = full || tries < MAX_TRIES || heard.size() >= 2 * triedAt;
             if (due && found()) {
-                return NextStep.PASSED;
+                return NextProberAction.PASSED;
             }
-            return full ? new NextStep.Failed(Kind.UNEXPECTED) : NextStep.LISTEN;
+            return full ? new NextProberAction.Failed(Kind.UNEXPECTED) : NextProberAction.LISTEN;
         }
 
         @Override
-        public NextStep endOfStream() {
-            return found() ? NextStep.PASSED : new NextStep.Failed(Kind.UNEXPECTED);
+        public NextProberAction endOfStream() {
+            return found() ? NextProberAction.PASSED : new NextProberAction.Failed(Kind.UNEXPECTED);
         }
 
         private boolean found() {
@@ -138,12 +138,12 @@ public final class TcpProber implements Prober {
     public static final class Source implements Prober.Source {
         private static final Listener ANYTHING = new AnythingGoes();
 
-        private final NextStep.@Nullable Say send;
+        private final NextProberAction.@Nullable Say send;
         private final Supplier<Listener> expected;
 
         private Source(Check.Tcp check) {
             this.send =
-                    check.send().map(EscapedBytes::bytes).map(NextStep.Say::new).orElse(null);
+                    check.send().map(EscapedBytes::bytes).map(NextProberAction.Say::new).orElse(null);
             this.expected = check.expect().map(Source::listener).orElse(() -> ANYTHING);
         }
 

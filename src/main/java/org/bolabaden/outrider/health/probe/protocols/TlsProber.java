@@ -11,15 +11,15 @@ import org.bolabaden.outrider.health.probe.ProbeResultDetails;
  */
 public record TlsProber(Duration minValidity) implements Prober {
     @Override
-    public NextStep connected(Instant now, ProbeResultDetails observed) {
+    public NextProberAction connected(Instant now, ProbeResultDetails observed) {
         boolean soon = observed.certificateExpiry()
                 .filter(expiry -> expiry.isBefore(now.plus(minValidity)))
                 .isPresent();
-        return soon ? new NextStep.Failed(FailureReasonMapper.tls("expires_soon")) : NextStep.PASSED;
+        return soon ? new NextProberAction.Failed(FailureReasonMapper.tls("expires_soon")) : NextProberAction.PASSED;
     }
 
     @Override
-    public NextStep received(ByteBuffer bytes) {
+    public NextProberAction received(ByteBuffer bytes) {
         throw new IllegalStateException("nothing is awaited");
     }
 

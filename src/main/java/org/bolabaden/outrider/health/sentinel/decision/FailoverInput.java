@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
-import org.bolabaden.outrider.health.sentinel.replies.MasterView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -80,9 +80,9 @@ record FailoverInput(
      */
     Optional<Named> named() {
         List<Sentinel> witnesses = new ArrayList<>(voices);
-        witnesses.removeIf(sentinel -> sentinel.view().flags().contains(MasterView.Flag.FAILOVER_IN_PROGRESS));
+        witnesses.removeIf(sentinel -> sentinel.view().flags().contains(SentinelMasterReply.Flag.FAILOVER_IN_PROGRESS));
         for (Sentinel witness : witnesses) {
-            MasterView view = witness.view();
+            SentinelMasterReply view = witness.view();
             int by = count(
                     witnesses,
                     other -> other.view().address().equals(view.address())

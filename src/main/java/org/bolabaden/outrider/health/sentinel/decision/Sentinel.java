@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
-import org.bolabaden.outrider.health.sentinel.replies.MasterView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -27,7 +27,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 public record Sentinel(
         Endpoint address,
         Map<SentinelId, Endpoint> others,
-        MasterView view,
+        SentinelMasterReply view,
         Instant since,
         Optional<Instant> ahead,
         Epoch clock,
@@ -69,7 +69,7 @@ public record Sentinel(
             return replica.filter(to::equals).isPresent() ? this : over();
         }
 
-        private Attempt after(MasterView view) {
+        private Attempt after(SentinelMasterReply view) {
             return view.epoch().equals(epoch) ? this : over();
         }
     }

@@ -8,7 +8,7 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.replies.MasterView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
@@ -59,8 +59,8 @@ public record TrackedMaster(
     }
 
     /** Returns the view with the primary's address spelled as in the registry, if it is a listed backend. */
-    public MasterView canonical(MasterView view, HostResolver names) {
-        return new MasterView(names.canonical(view.address(), listed.keySet()), view.epoch(), view.flags());
+    public SentinelMasterReply canonical(SentinelMasterReply view, HostResolver names) {
+        return new SentinelMasterReply(names.canonical(view.address(), listed.keySet()), view.epoch(), view.flags());
     }
 
     /** Returns the event with the addresses of listed backends spelled as in the registry. */

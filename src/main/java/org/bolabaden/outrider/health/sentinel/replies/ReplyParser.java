@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import org.bolabaden.outrider.health.sentinel.replies.MasterView.Flag;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply.Flag;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.redis.Reply;
 
@@ -47,14 +47,14 @@ public final class ReplyParser {
      *     its {@code +switch-master}, the leader of a failover gives the new address only there, while {@code SENTINEL
      *     MASTER} has the old address with the new epoch.
      */
-    public static Optional<MasterView> master(Map<String, String> fields, List<String> address) {
+    public static Optional<SentinelMasterReply> master(Map<String, String> fields, List<String> address) {
         boolean leads = fields.getOrDefault("flags", "").contains("failover_in_progress");
         Optional<Endpoint> named = leads && address.size() == 2
                 ? SentinelEventParser.endpoint(address.getFirst(), address.getLast())
                 : Optional.empty();
         return named.or(() -> place(fields))
                 .flatMap(where -> SentinelEventParser.epoch(fields.getOrDefault("config-epoch", ""))
-                        .map(epoch -> new MasterView(where, epoch, flags(fields.getOrDefault("flags", "")))));
+                        .map(epoch -> new SentinelMasterReply(where, epoch, flags(fields.getOrDefault("flags", "")))));
     }
 
     private static Set<Flag> flags(String words) {

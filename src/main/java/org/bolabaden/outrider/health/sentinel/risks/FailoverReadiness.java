@@ -14,9 +14,9 @@ import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
 import org.bolabaden.outrider.health.sentinel.replies.AttachedReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.PrimaryServerInfo;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
-import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
+import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
-import org.bolabaden.outrider.health.sentinel.sessions.SentinelReadinessInfo;
+import org.bolabaden.outrider.health.sentinel.sessions.SentinelFailoverReadiness;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -33,20 +33,20 @@ import org.bolabaden.outrider.support.names.Endpoint;
 public record FailoverReadiness(
         TrackedMaster followed,
         Optional<Endpoint> primary,
-        List<ConnectionStatus> sentinels,
-        Map<Endpoint, SentinelReadinessInfo> said,
-        List<ConnectionStatus> servers,
+        List<RedisConnectionStatus> sentinels,
+        Map<Endpoint, SentinelFailoverReadiness> said,
+        List<RedisConnectionStatus> servers,
         Map<Endpoint, RedisRole> roles,
         Set<Endpoint> unpromotable,
         PrimaryServerInfo facts) {
 
     public static FailoverReadiness of(SentinelPrimaryDetector tracker, SentinelConnector connector) {
         ServiceName service = tracker.followed().service();
-        List<ConnectionStatus> servers = concerning(service, connector.servers());
+        List<RedisConnectionStatus> servers = concerning(service, connector.servers());
         Map<Endpoint, RedisRole> roles = new HashMap<>();
         servers.stream()
-                .filter(ConnectionStatus::up)
-                .map(ConnectionStatus::address)
+                .filter(RedisConnectionStatus::up)
+                .map(RedisConnectionStatus::address)
                 .forEach(server -> tracker.reports().roles().last(server).ifPresent(role -> roles.put(server, role)));
         Optional<Endpoint> primary = tracker.offeredAt()
                 .or(() -> namedBeforeAnyOffer(tracker))
@@ -71,10 +71,10 @@ public record FailoverReadiness(
         return tracker.standing().isNew() && named.size() == 1 ? Optional.of(named.getFirst()) : Optional.empty();
     }
 
-    private static List<ConnectionStatus> concerning(ServiceName service, List<ConnectionStatus> all) {
+    private static List<RedisConnectionStatus> concerning(ServiceName service, List<RedisConnectionStatus> all) {
         return all.stream()
                 .filter(one -> one.services().contains(service))
-                .sorted(Comparator.comparing(ConnectionStatus::address))
+                .sorted(Comparator.comparing(RedisConnectionStatus::address))
                 .toList();
     }
 
@@ -96,7 +96,7 @@ public record FailoverReadiness(
     /** Returns the replicas that are connected to the primary. */
     List<Endpoint> linkedReplicas() {
         return servers.stream()
-                .map(ConnectionStatus::address)
+                .map(RedisConnectionStatus::address)
                 .filter(server -> roles.get(server) instanceof RedisRole.Replica replica
                         && replica.linked()
                         && primary.equals(Optional.of(replica.of())))
@@ -104,7 +104,7 @@ public record FailoverReadiness(
     }
 
     /** Returns the Sentinels of whose facts the test holds, sorted by address. */
-    List<Endpoint> sentinelsThat(Predicate<SentinelReadinessInfo> test) {
+    List<Endpoint> sentinelsThat(Predicate<SentinelFailoverReadiness> test) {
         return said.entrySet().stream()
                 .filter(one -> test.test(one.getValue()))
                 .map(Map.Entry::getKey)

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.health.sentinel.replies.AttachedReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelReplicaView;
-import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
+import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.redis.ConnectionError;
 
@@ -26,7 +26,7 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
                 withoutPriority().stream());
     }
 
-    private Optional<FailoverRisk> ofServer(ConnectionStatus server) {
+    private Optional<FailoverRisk> ofServer(RedisConnectionStatus server) {
         Endpoint at = server.address();
         return switch (known.roles().get(at)) {
             case null ->
@@ -75,7 +75,7 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
     }
 
     /** A Redis that hangs still passes a check of its port. One that only this node misses is no risk. */
-    private Optional<FailoverRisk> silent(ConnectionStatus server) {
+    private Optional<FailoverRisk> silent(RedisConnectionStatus server) {
         Endpoint at = server.address();
         List<Endpoint> by = sentinelsThatSee(at, SentinelReplicaView.Flaw.DOWN);
         if (by.isEmpty()

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.health.sentinel.replies.MasterView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
-import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
-import org.bolabaden.outrider.health.sentinel.sessions.SentinelReadinessInfo;
+import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
+import org.bolabaden.outrider.health.sentinel.sessions.SentinelFailoverReadiness;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.redis.ConnectionError;
 
@@ -53,7 +53,7 @@ final class SentinelRisks {
     }
 
     private Stream<FailoverRisk> missing() {
-        List<ConnectionStatus> missing = known.sentinels().stream()
+        List<RedisConnectionStatus> missing = known.sentinels().stream()
                 .filter(one -> known.followed().sentinels().contains(one.address()))
                 .filter(one -> !working.containsKey(one.address()))
                 .toList();
@@ -76,11 +76,11 @@ final class SentinelRisks {
                         remedy(one)));
     }
 
-    private static String reason(ConnectionStatus sentinel) {
+    private static String reason(RedisConnectionStatus sentinel) {
         return sentinel.address() + ": " + sentinel.reason().orElse("it names no primary");
     }
 
-    private String remedy(ConnectionStatus sentinel) {
+    private String remedy(RedisConnectionStatus sentinel) {
         if (sentinel.up()) {
             return "Use the same master name in the 'sentinel monitor' line of the Sentinel at " + sentinel.address()
                     + " and for 'master' in services.yaml.";
@@ -94,10 +94,10 @@ final class SentinelRisks {
 
     /** Returns true if the host's Redis does not answer either. The causes of its backend or its node then tell of the fault. */
     private boolean isHostDown(String host) {
-        List<ConnectionStatus> there = known.servers().stream()
+        List<RedisConnectionStatus> there = known.servers().stream()
                 .filter(server -> server.address().host().equals(host))
                 .toList();
-        return !there.isEmpty() && there.stream().noneMatch(ConnectionStatus::up);
+        return !there.isEmpty() && there.stream().noneMatch(RedisConnectionStatus::up);
     }
 
     private Stream<FailoverRisk> sharedIds() {
@@ -120,7 +120,7 @@ final class SentinelRisks {
 
     /** Returns the risks of the Sentinels that answer. One that is wrong about the primary hears no greeting of the others either. */
     private Stream<FailoverRisk> ofWorking(Endpoint primary) {
-        Map<Endpoint, SentinelReadinessInfo> watching = new TreeMap<>();
+        Map<Endpoint, SentinelFailoverReadiness> watching = new TreeMap<>();
         List<FailoverRisk> risks = new ArrayList<>();
         new TreeMap<>(known.said())
                 .forEach((at, said) -> aboutPrimary(at, said.view(), primary)
@@ -141,7 +141,7 @@ final class SentinelRisks {
                 .after(LASTING_TILT);
     }
 
-    private Optional<FailoverRisk> aboutPrimary(Endpoint sentinel, MasterView view, Endpoint primary) {
+    private Optional<FailoverRisk> aboutPrimary(Endpoint sentinel, SentinelMasterReply view, Endpoint primary) {
         if (!view.names(primary)) {
             return Optional.of(new FailoverRisk(
                             "primary " + sentinel,
@@ -151,7 +151,7 @@ final class SentinelRisks {
                                     + " into the line 'sentinel monitor' of its sentinel.conf, and start it.")
                     .afterSentinelsRound());
         }
-        if (!view.flags().contains(MasterView.Flag.SUBJECTIVELY_DOWN)) {
+        if (!view.flags().contains(SentinelMasterReply.Flag.SUBJECTIVELY_DOWN)) {
             return Optional.empty();
         }
         return Optional.of(new FailoverRisk(
@@ -164,7 +164,7 @@ final class SentinelRisks {
                         + sentinel.host() + "."));
     }
 
-    private Optional<FailoverRisk> withoutReplicas(Endpoint sentinel, SentinelReadinessInfo said) {
+    private Optional<FailoverRisk> withoutReplicas(Endpoint sentinel, SentinelFailoverReadiness said) {
         if (said.replicas() > 0 || known.linkedReplicas().isEmpty()) {
             return Optional.empty();
         }

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
-import org.bolabaden.outrider.health.sentinel.sessions.SentinelReadinessInfo;
+import org.bolabaden.outrider.health.sentinel.sessions.SentinelFailoverReadiness;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -25,7 +25,7 @@ record SentinelVotingRisks(
         TrackedMaster followed,
         Endpoint primary,
         Map<Endpoint, SentinelId> working,
-        Map<Endpoint, SentinelReadinessInfo> watching) {
+        Map<Endpoint, SentinelFailoverReadiness> watching) {
     /** Fewer Sentinels cannot outlast the loss of a host with any setting. */
     private static final int FEWEST_FOR_A_HOST = 3;
 
@@ -43,14 +43,14 @@ record SentinelVotingRisks(
                 .findFirst();
     }
 
-    private Optional<FailoverRisk> unheard(Endpoint other, Endpoint by, List<SentinelReadinessInfo.Peer> peers) {
-        Optional<SentinelReadinessInfo.Peer> peer = peers.stream()
+    private Optional<FailoverRisk> unheard(Endpoint other, Endpoint by, List<SentinelFailoverReadiness.Peer> peers) {
+        Optional<SentinelFailoverReadiness.Peer> peer = peers.stream()
                 .filter(one -> one.id().equals(working.get(other)))
                 .findFirst();
         if (peer.isEmpty()) {
             return Optional.of(unknown(other, by));
         }
-        return peer.filter(SentinelReadinessInfo.Peer::down)
+        return peer.filter(SentinelFailoverReadiness.Peer::down)
                 .map(down ->
                         down.address().equals(other) ? unreached(other, by) : misannounced(other, by, down.address()));
     }
@@ -132,10 +132,10 @@ record SentinelVotingRisks(
                         .collect(Collectors.joining(" ")));
     }
 
-    private Optional<FailoverRisk> deadPeers(Endpoint sentinel, SentinelReadinessInfo said, int all) {
+    private Optional<FailoverRisk> deadPeers(Endpoint sentinel, SentinelFailoverReadiness said, int all) {
         List<Endpoint> dead = said.peers().orElse(List.of()).stream()
                 .filter(peer -> peer.down() && !working.containsValue(peer.id()))
-                .map(SentinelReadinessInfo.Peer::address)
+                .map(SentinelFailoverReadiness.Peer::address)
                 .toList();
         int majority = (all + dead.size()) / 2 + 1;
         if (majority <= left(all)) {

@@ -8,10 +8,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.health.sentinel.replies.MasterView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelReplicaView;
-import org.bolabaden.outrider.health.sentinel.sessions.SentinelReadinessInfo;
+import org.bolabaden.outrider.health.sentinel.sessions.SentinelFailoverReadiness;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -44,7 +44,7 @@ record StalledFailoverDiagnosis(FailoverReadiness known) {
                 obstacles.isEmpty() ? of(List.of(unfinished(saidBy(leader)))).afterSentinelsRound() : of(obstacles));
     }
 
-    private SentinelReadinessInfo saidBy(Endpoint sentinel) {
+    private SentinelFailoverReadiness saidBy(Endpoint sentinel) {
         return Objects.requireNonNull(known.said().get(sentinel));
     }
 
@@ -57,9 +57,9 @@ record StalledFailoverDiagnosis(FailoverReadiness known) {
                 all.stream().map(Obstacle::next).collect(Collectors.joining(" ")));
     }
 
-    private Optional<Obstacle> noQuorum(SentinelReadinessInfo said) {
+    private Optional<Obstacle> noQuorum(SentinelFailoverReadiness said) {
         if (!known.sentinelsThat(
-                        one -> !one.timers().tilt() && one.view().flags().contains(MasterView.Flag.OBJECTIVELY_DOWN))
+                        one -> !one.timers().tilt() && one.view().flags().contains(SentinelMasterReply.Flag.OBJECTIVELY_DOWN))
                 .isEmpty()) {
             return Optional.empty();
         }
@@ -78,9 +78,9 @@ record StalledFailoverDiagnosis(FailoverReadiness known) {
                                 "TILT ends 30 s after the last pause. If it lasts, look at the load, the disk, the name server and the clock there."));
     }
 
-    private Optional<Obstacle> tooFewVotes(SentinelReadinessInfo said) {
+    private Optional<Obstacle> tooFewVotes(SentinelFailoverReadiness said) {
         int votes = Math.min(
-                known.sentinelsThat(SentinelReadinessInfo::lacksPrimary).size(), reached(said));
+                known.sentinelsThat(SentinelFailoverReadiness::lacksPrimary).size(), reached(said));
         if (votes >= said.quorum()) {
             return Optional.empty();
         }
@@ -102,7 +102,7 @@ record StalledFailoverDiagnosis(FailoverReadiness known) {
     }
 
     /** Returns how many votes the Sentinel can collect, its own included. */
-    private int reached(SentinelReadinessInfo said) {
+    private int reached(SentinelFailoverReadiness said) {
         return said.peers()
                 .map(peers ->
                         1 + (int) peers.stream().filter(peer -> !peer.down()).count())
@@ -124,14 +124,14 @@ record StalledFailoverDiagnosis(FailoverReadiness known) {
                 .isEmpty()) {
             return Optional.empty();
         }
-        SentinelReadinessInfo said = saidBy(leader);
-        List<SentinelReadinessInfo.Peer> silent = said.peers().orElse(List.of()).stream()
-                .filter(SentinelReadinessInfo.Peer::down)
+        SentinelFailoverReadiness said = saidBy(leader);
+        List<SentinelFailoverReadiness.Peer> silent = said.peers().orElse(List.of()).stream()
+                .filter(SentinelFailoverReadiness.Peer::down)
                 .toList();
         String why = "the Sentinel at " + leader + " needs " + majority(said) + " votes and can get " + reached(said)
                 + ", because it has no answer from "
                 + FailoverRisk.list(
-                        silent.stream().map(SentinelReadinessInfo.Peer::address).toList());
+                        silent.stream().map(SentinelFailoverReadiness.Peer::address).toList());
         String master = known.followed().master();
         return Optional.of(
                 silent.stream().anyMatch(this::isGhost)
@@ -148,18 +148,18 @@ record StalledFailoverDiagnosis(FailoverReadiness known) {
                                 "Open the Sentinels' ports between their hosts, and give all the same password."));
     }
 
-    private static int majority(SentinelReadinessInfo said) {
+    private static int majority(SentinelFailoverReadiness said) {
         return (1 + said.peers().map(List::size).orElse(0)) / 2 + 1;
     }
 
     /** A ghost is a Sentinel that the others remember, although it is neither listed nor running. */
-    private boolean isGhost(SentinelReadinessInfo.Peer peer) {
+    private boolean isGhost(SentinelFailoverReadiness.Peer peer) {
         return !known.followed().sentinels().contains(peer.address())
                 && known.sentinels().stream().noneMatch(one -> one.id().equals(Optional.of(peer.id())));
     }
 
     private Optional<Obstacle> noReplica(Endpoint leader) {
-        SentinelReadinessInfo said = saidBy(leader);
+        SentinelFailoverReadiness said = saidBy(leader);
         if (said.replicas() == 0) {
             return Optional.of(new Obstacle(
                     "no replica is known",
@@ -186,7 +186,7 @@ record StalledFailoverDiagnosis(FailoverReadiness known) {
     }
 
     /** Split votes, a leader that has died and a replica that refuses its promotion all look alike. */
-    private Obstacle unfinished(SentinelReadinessInfo said) {
+    private Obstacle unfinished(SentinelFailoverReadiness said) {
         return new Obstacle(
                 "the Sentinels have promoted no replica",
                 "they report " + said.view().address() + " as down, and try again every "

@@ -8,7 +8,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.ReplicaInfo;
 import org.bolabaden.outrider.health.sentinel.replies.ReplyParser;
-import org.bolabaden.outrider.support.observe.AlignedTicks;
+import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.bolabaden.outrider.support.redis.ConnectionError;
 import org.bolabaden.outrider.support.redis.ConnectionTarget;
 import org.bolabaden.outrider.support.redis.RedisConnection;
@@ -182,7 +182,7 @@ final class RolePollingSession {
     }
 
     private static Duration untilShared(Duration period) {
-        return Duration.ofMillis(AlignedTicks.millisToNext(period));
+        return Duration.ofMillis(TimerCoalescer.millisToNext(period));
     }
 
     /**

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdateMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.replies.PrimaryServerInfo;
@@ -34,11 +34,11 @@ import org.jspecify.annotations.Nullable;
 final class RolePollingSessions {
     private final RedisConnector dialer;
     private final HostResolver names;
-    private final UpdateBuffer out;
+    private final SentinelUpdateBuffer out;
     private final InstantSource clock;
     private final Map<ConnectionTarget, Member> members = new HashMap<>();
     private final Set<Endpoint> unpromotable = ConcurrentHashMap.newKeySet();
-    private final ObservableValue<List<ConnectionStatus>> reached = new ObservableValue<>(List.of());
+    private final ObservableValue<List<RedisConnectionStatus>> reached = new ObservableValue<>(List.of());
     private final ObservableValue<Map<Endpoint, PrimaryServerInfo>> facts = new ObservableValue<>(Map.of());
 
     /** One Redis server, reached with one login and TLS setting. */
@@ -55,7 +55,7 @@ final class RolePollingSessions {
         }
     }
 
-    RolePollingSessions(RedisConnector dialer, HostResolver names, UpdateBuffer out, InstantSource clock) {
+    RolePollingSessions(RedisConnector dialer, HostResolver names, SentinelUpdateBuffer out, InstantSource clock) {
         this.dialer = dialer;
         this.names = names;
         this.out = out;
@@ -137,7 +137,7 @@ final class RolePollingSessions {
                                 names.canonical(replica.of(), watch.listed().keySet()), replica.linked())
                         : role;
                 // An answer that finds the buffer full is dropped; the next one follows within a second.
-                out.offer(new PrimarySignalMessage(
+                out.offer(new SentinelUpdateMessage(
                         service,
                         new SentinelUpdate.Answered(now, session.place().address(), said, asked)));
             });
@@ -197,9 +197,9 @@ final class RolePollingSessions {
     }
 
     private void publishStatus() {
-        List<ConnectionStatus> all = new ArrayList<>();
+        List<RedisConnectionStatus> all = new ArrayList<>();
         members.values()
-                .forEach(member -> all.add(new ConnectionStatus(
+                .forEach(member -> all.add(new RedisConnectionStatus(
                         member.session.place().address(),
                         new HashSet<>(member.watches.keySet()),
                         member.up,
@@ -210,7 +210,7 @@ final class RolePollingSessions {
     }
 
     /** Returns the state of the connection to each Redis server. Any thread may call it. */
-    List<ConnectionStatus> reached() {
+    List<RedisConnectionStatus> reached() {
         return reached.get();
     }
 

@@ -22,7 +22,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdateMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.PrimaryServerInfo;
@@ -39,7 +39,7 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The incoming connector {@code redis-sentinel}. It puts a {@link PrimarySignalMessage} on its one channel for everything that
+ * The incoming connector {@code redis-sentinel}. It puts a {@link SentinelUpdateMessage} on its one channel for everything that
  * a Sentinel or a listed Redis server says. {@link #follow} tells it which servers to listen to, because the registry
  * changes at run time.
  *
@@ -55,7 +55,7 @@ public class SentinelConnector implements InboundConnector {
     private static final int LARGEST_ANSWER = 1024 * 1024;
     private static final Duration CONNECTING = Duration.ofSeconds(1);
 
-    private final UpdateBuffer buffer = new UpdateBuffer(CAPACITY);
+    private final SentinelUpdateBuffer buffer = new SentinelUpdateBuffer(CAPACITY);
     private final Context loop;
     private final WorkerExecutor nameWorkers;
     private final WorkerExecutor fileWorkers;
@@ -147,14 +147,14 @@ public class SentinelConnector implements InboundConnector {
     }
 
     /** Returns the state of the connection to each Sentinel. */
-    public List<ConnectionStatus> sentinels() {
+    public List<RedisConnectionStatus> sentinels() {
         return Optional.ofNullable(sessions)
                 .map(all -> all.sentinels().reached())
                 .orElse(List.of());
     }
 
     /** Returns the state of the connection to each Redis server. */
-    public List<ConnectionStatus> servers() {
+    public List<RedisConnectionStatus> servers() {
         return Optional.ofNullable(sessions).map(all -> all.roles().reached()).orElse(List.of());
     }
 
@@ -171,7 +171,7 @@ public class SentinelConnector implements InboundConnector {
     }
 
     /** Returns what each connected Sentinel has said about the service's master. */
-    public Map<Endpoint, SentinelReadinessInfo> sentinelFacts(ServiceName service) {
+    public Map<Endpoint, SentinelFailoverReadiness> sentinelFacts(ServiceName service) {
         return Optional.ofNullable(sessions)
                 .map(all -> all.sentinels().facts(service))
                 .orElse(Map.of());

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.health.sentinel.replies.MasterView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.ReplyParser;
 import org.bolabaden.outrider.support.redis.RedisConnection;
 import org.bolabaden.outrider.support.redis.RedisErrorReplyException;
@@ -29,7 +29,7 @@ final class SentinelReplicasQuery {
     private record Recent(Future<List<Map<String, String>>> answer, Deadline stale) {}
 
     /** Returns the fields of each replica, or none if they cannot be had. The future never fails. */
-    Future<List<Map<String, String>>> ask(RedisConnection link, String master, MasterView view, long count) {
+    Future<List<Map<String, String>>> ask(RedisConnection link, String master, SentinelMasterReply view, long count) {
         recent.values().removeIf(one -> one.stale().hasPassed());
         if (view.calm()) {
             recent.remove(master);

@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.replies.MasterView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.ReplyParser;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEventParser;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.AlignedTicks;
+import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.bolabaden.outrider.support.redis.ConnectionError;
 import org.bolabaden.outrider.support.redis.ConnectionTarget;
 import org.bolabaden.outrider.support.redis.RedisConnection;
@@ -200,7 +200,7 @@ final class SentinelSession {
 
     /** Schedules the next tick. All sessions tick at the same instant, because waking up costs more than asking. */
     private void awaitTick() {
-        ticker = dialer.vertx().setTimer(AlignedTicks.millisToNext(urgent.isEmpty() ? CALM : URGENT), fired -> {
+        ticker = dialer.vertx().setTimer(TimerCoalescer.millisToNext(urgent.isEmpty() ? CALM : URGENT), fired -> {
             awaitTick();
             tick();
         });
@@ -324,7 +324,7 @@ final class SentinelSession {
                 return;
             }
             Map<SentinelId, Endpoint> others = othersByMaster.get(master);
-            Optional<MasterView> calm = Optional.ofNullable(known(view))
+            Optional<SentinelMasterReply> calm = Optional.ofNullable(known(view))
                     .map(reply -> ReplyParser.pairs(reply.words()))
                     .filter(fields -> "master".equals(fields.get("flags")))
                     .flatMap(fields -> ReplyParser.master(fields, List.of()));
@@ -344,7 +344,7 @@ final class SentinelSession {
     private void answered(
             int own, RedisConnection link, String master, Reply view, @Nullable Reply address, @Nullable Reply others) {
         Map<String, String> fields = ReplyParser.pairs(view.words());
-        Optional<MasterView> seen = ReplyParser.master(fields, address == null ? List.of() : address.words());
+        Optional<SentinelMasterReply> seen = ReplyParser.master(fields, address == null ? List.of() : address.words());
         if (seen.isEmpty() && fields.getOrDefault("ip", "?").isEmpty()) {
             useful();
             listener.nowhere(this, master);
@@ -366,7 +366,7 @@ final class SentinelSession {
                 .onSuccess(watched -> {
                     if (own == generation) {
                         listener.learned(
-                                this, master, SentinelReadinessInfo.of(seen.get(), fields, peers, watched, tilt));
+                                this, master, SentinelFailoverReadiness.of(seen.get(), fields, peers, watched, tilt));
                     }
                 });
     }

@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdateMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
-import org.bolabaden.outrider.health.sentinel.replies.MasterView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -43,7 +43,7 @@ final class SentinelSessions {
 
     private final RedisConnector dialer;
     private final HostResolver names;
-    private final UpdateBuffer out;
+    private final SentinelUpdateBuffer out;
     private final InstantSource clock;
     private final EventSink events;
     private final Map<ConnectionTarget, Member> members = new HashMap<>();
@@ -51,16 +51,16 @@ final class SentinelSessions {
     private Map<ServiceName, SentinelSettings> settings = Map.of();
     private Set<ServiceName> urgent = Set.of();
     private boolean looksAgain;
-    private final ObservableValue<List<ConnectionStatus>> reached = new ObservableValue<>(List.of());
-    private final ObservableValue<Map<ServiceName, Map<Endpoint, SentinelReadinessInfo>>> facts =
+    private final ObservableValue<List<RedisConnectionStatus>> reached = new ObservableValue<>(List.of());
+    private final ObservableValue<Map<ServiceName, Map<Endpoint, SentinelFailoverReadiness>>> facts =
             new ObservableValue<>(Map.of());
 
     /** One Sentinel, reached with one login and TLS setting. */
     private static final class Member {
         private final SentinelSession session;
-        private final Map<ServiceName, SentinelSignalSequencer> relays = new HashMap<>();
+        private final Map<ServiceName, SentinelUpdateSequencer> relays = new HashMap<>();
         private final Map<ServiceName, Map<SentinelId, Endpoint>> others = new HashMap<>();
-        private final Map<ServiceName, SentinelReadinessInfo> facts = new HashMap<>();
+        private final Map<ServiceName, SentinelFailoverReadiness> facts = new HashMap<>();
         private final Map<ServiceName, String> silent = new HashMap<>();
         private final Set<ServiceName> unresolved = new HashSet<>();
         private Instant wantedAt;
@@ -76,13 +76,13 @@ final class SentinelSessions {
             this.since = now;
         }
 
-        private WantedSentinels.Witness witness() {
-            return new WantedSentinels.Witness(session.place().address(), session.id(), others);
+        private SentinelsToConnectTo.Witness witness() {
+            return new SentinelsToConnectTo.Witness(session.place().address(), session.id(), others);
         }
     }
 
     SentinelSessions(
-            RedisConnector dialer, HostResolver names, UpdateBuffer out, InstantSource clock, EventSink events) {
+            RedisConnector dialer, HostResolver names, SentinelUpdateBuffer out, InstantSource clock, EventSink events) {
         this.dialer = dialer;
         this.names = names;
         this.out = out;
@@ -113,7 +113,7 @@ final class SentinelSessions {
     /** Opens and closes sessions to match the configured and discovered Sentinels. */
     private void arrange() {
         Instant now = clock.instant();
-        Map<ConnectionTarget, Set<ServiceName>> wanted = new WantedSentinels(
+        Map<ConnectionTarget, Set<ServiceName>> wanted = new SentinelsToConnectTo(
                         members.values().stream().map(Member::witness).toList())
                 .of(settings);
         wanted.forEach((place, services) -> {
@@ -169,9 +169,9 @@ final class SentinelSessions {
                 });
         services.forEach(service -> member.relays.computeIfAbsent(
                 service,
-                name -> new SentinelSignalSequencer(
+                name -> new SentinelUpdateSequencer(
                         member.session.place().address(),
-                        signal -> out.offer(new PrimarySignalMessage(name, signal)))));
+                        signal -> out.offer(new SentinelUpdateMessage(name, signal)))));
         member.session.about(
                 services.stream()
                         .map(followed::get)
@@ -179,7 +179,7 @@ final class SentinelSessions {
                         .map(TrackedMaster::master)
                         .collect(Collectors.toSet()),
                 services.stream().filter(urgent::contains).collect(Collectors.toSet()));
-        member.relays.values().forEach(SentinelSignalSequencer::settled);
+        member.relays.values().forEach(SentinelUpdateSequencer::settled);
     }
 
     /** Records that the Sentinel is subscribed to, has given its id, and answers. */
@@ -203,7 +203,7 @@ final class SentinelSessions {
     /**
      * Passes on a Sentinel's view of a master and the other Sentinels that it knows, with its spelling of addresses.
      */
-    void viewed(SentinelSession session, String master, MasterView view, Map<SentinelId, Endpoint> others) {
+    void viewed(SentinelSession session, String master, SentinelMasterReply view, Map<SentinelId, Endpoint> others) {
         of(session).ifPresent(member -> {
             boolean room = true;
             for (ServiceName service : concerned(member, master)) {
@@ -215,10 +215,10 @@ final class SentinelSessions {
         });
     }
 
-    private boolean viewed(Member member, ServiceName service, MasterView view, Map<SentinelId, Endpoint> others) {
+    private boolean viewed(Member member, ServiceName service, SentinelMasterReply view, Map<SentinelId, Endpoint> others) {
         Optional<SentinelId> id = member.session.id();
         TrackedMaster about = followed.get(service);
-        SentinelSignalSequencer relay = member.relays.get(service);
+        SentinelUpdateSequencer relay = member.relays.get(service);
         if (id.isEmpty() || about == null || relay == null) {
             return true;
         }
@@ -234,7 +234,7 @@ final class SentinelSessions {
     }
 
     /** Records what the Sentinel says about its readiness to replace that master. */
-    void learned(SentinelSession session, String master, SentinelReadinessInfo said) {
+    void learned(SentinelSession session, String master, SentinelFailoverReadiness said) {
         of(session).ifPresent(member -> {
             for (ServiceName service : concerned(member, master)) {
                 Optional.ofNullable(followed.get(service))
@@ -340,14 +340,14 @@ final class SentinelSessions {
     }
 
     private void publishStatus() {
-        List<ConnectionStatus> all = new ArrayList<>();
-        Map<ServiceName, Map<Endpoint, SentinelReadinessInfo>> said = new HashMap<>();
+        List<RedisConnectionStatus> all = new ArrayList<>();
+        Map<ServiceName, Map<Endpoint, SentinelFailoverReadiness>> said = new HashMap<>();
         members.values().forEach(member -> {
             member.facts.forEach((service, one) -> said.computeIfAbsent(service, _ -> new HashMap<>())
                     .put(member.session.place().address(), one));
             Optional<String> wrong =
                     member.up ? member.silent.values().stream().findFirst() : Optional.of(member.reason);
-            all.add(new ConnectionStatus(
+            all.add(new RedisConnectionStatus(
                     member.session.place().address(),
                     member.relays.keySet(),
                     member.up,
@@ -377,12 +377,12 @@ final class SentinelSessions {
     }
 
     /** Returns the state of the connection to each Sentinel. Any thread may call it. */
-    List<ConnectionStatus> reached() {
+    List<RedisConnectionStatus> reached() {
         return reached.get();
     }
 
     /** Returns what each connected Sentinel has said about the service's master. Any thread may call it. */
-    Map<Endpoint, SentinelReadinessInfo> facts(ServiceName service) {
+    Map<Endpoint, SentinelFailoverReadiness> facts(ServiceName service) {
         return facts.get().getOrDefault(service, Map.of());
     }
 

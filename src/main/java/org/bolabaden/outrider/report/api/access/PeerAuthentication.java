@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.peers.auth.PeerHmacKey;
 import org.bolabaden.outrider.fleet.peers.auth.PeerRequestNonces;
 import org.bolabaden.outrider.fleet.peers.auth.PeerToken;
 import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
-import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 
 /**
  * Admits a peer that proves that it knows the token of {@code peers.token_file}, and proves the same to the peer in
@@ -33,13 +33,13 @@ public class PeerAuthentication {
             "only the sidecars of the other nodes may read this, using the token in peers.token_file; to read it"
                     + " by hand, send 'Authorization: Bearer TOKEN'";
 
-    private final QueryableStages stages;
+    private final StageQueryFacade stages;
     private final TokenCheck tokens;
     private final ConnectionTimeouts connections;
     private final PeerToken token;
     private final Nonces nonces;
 
-    PeerAuthentication(QueryableStages stages, TokenCheck tokens, ConnectionTimeouts connections) {
+    PeerAuthentication(StageQueryFacade stages, TokenCheck tokens, ConnectionTimeouts connections) {
         this.stages = stages;
         this.tokens = tokens;
         this.connections = connections;

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
-import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
@@ -23,12 +23,12 @@ class TokenCheck {
     private static final Duration TELL_AGAIN = Duration.ofMinutes(1);
     private static final int LONGEST_TOKEN = 4_096;
 
-    private final QueryableStages stages;
+    private final StageQueryFacade stages;
     private final ConnectionTimeouts connections;
     private final FailedTokenLimit attempts = new FailedTokenLimit();
     private Instant unreadableTold = Instant.EPOCH;
 
-    TokenCheck(QueryableStages stages, ConnectionTimeouts connections) {
+    TokenCheck(StageQueryFacade stages, ConnectionTimeouts connections) {
         this.stages = stages;
         this.connections = connections;
     }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.support.internals.VertxHttpInternals;
-import org.bolabaden.outrider.support.observe.AlignedTicks;
+import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,7 +124,7 @@ public class ConnectionTimeouts {
     private synchronized void lookWithin(Duration time) {
         vertx.cancelTimer(timer);
         looksSoon = time.equals(LOOK);
-        timer = vertx.setTimer(AlignedTicks.millisToNext(time), _ -> look());
+        timer = vertx.setTimer(TimerCoalescer.millisToNext(time), _ -> look());
     }
 
     private void look() {

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
+import org.bolabaden.outrider.apply.certificates.CertificateRequester;
 import org.bolabaden.outrider.apply.certificates.CertificateRanking;
 import org.bolabaden.outrider.apply.certificates.CertificateStage;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
-import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
-import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificateStatus;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 
 /** The certificates of the fleet and of this node's proxy, as JSON. It never contains a private key. */
 @RegisterForReflection
@@ -71,13 +71,13 @@ public final class CertificatesJson {
     /** The sets of names for which this node is ordering a certificate now. */
     public record Renewals(List<List<String>> renewing) {}
 
-    public static Listing of(QueryableStages stages, Instant now) {
+    public static Listing of(StageQueryFacade stages, Instant now) {
         CertificateStage stage = stages.certificates();
         Map<String, List<CertificateMetadata>> byNode = new TreeMap<>();
         stage.report().ifPresent(own -> {
             byNode.put(stages.settings().node().value(), own.held());
             stage.peers().stream()
-                    .filter(peer -> peer.contact() == PeerCertificates.Contact.UP)
+                    .filter(peer -> peer.contact() == PeerCertificateStatus.Contact.UP)
                     .forEach(peer -> peer.report()
                             .ifPresent(report -> byNode.put(peer.node().value(), report.held())));
         });
@@ -97,10 +97,10 @@ public final class CertificatesJson {
     }
 
     static List<OfNames> sets(
-            Map<String, List<CertificateMetadata>> byNode, List<CertificateOrderer.Order> orders, Instant now) {
+            Map<String, List<CertificateMetadata>> byNode, List<CertificateRequester.Order> orders, Instant now) {
         Map<CertificateDomains, CertificateMetadata> newest = CertificateRanking.of(
                 byNode.values().stream().flatMap(List::stream).toList(), now);
-        return Stream.concat(newest.keySet().stream(), orders.stream().map(CertificateOrderer.Order::names))
+        return Stream.concat(newest.keySet().stream(), orders.stream().map(CertificateRequester.Order::names))
                 .distinct()
                 .sorted()
                 .map(names -> set(
@@ -117,7 +117,7 @@ public final class CertificatesJson {
     private static OfNames set(
             CertificateDomains names,
             Optional<CertificateMetadata> newest,
-            Optional<CertificateOrderer.Order> order,
+            Optional<CertificateRequester.Order> order,
             Map<String, List<CertificateMetadata>> byNode,
             Instant now) {
         List<String> holders = byNode.entrySet().stream()
@@ -139,10 +139,10 @@ public final class CertificatesJson {
                 byNode.keySet().stream()
                         .filter(node -> newest.isPresent() && !holders.contains(node))
                         .toList(),
-                order.map(CertificateOrderer.Order::state).filter(state -> !state.isEmpty()),
-                order.flatMap(CertificateOrderer.Order::due),
-                order.flatMap(CertificateOrderer.Order::failure)
+                order.map(CertificateRequester.Order::state).filter(state -> !state.isEmpty()),
+                order.flatMap(CertificateRequester.Order::due),
+                order.flatMap(CertificateRequester.Order::failure)
                         .map(last -> new OrderFailure(last.node(), last.at(), last.reason(), last.remedy())),
-                order.filter(CertificateOrderer.Order::skipped).isPresent());
+                order.filter(CertificateRequester.Order::skipped).isPresent());
     }
 }

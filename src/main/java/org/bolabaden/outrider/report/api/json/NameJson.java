@@ -12,7 +12,7 @@ import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.frontdoor.DnsPresenceCheck;
 import org.bolabaden.outrider.report.stages.NodeStateWithVerdict;
-import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.bolabaden.outrider.report.verdict.RequestPathTracer;
 import org.bolabaden.outrider.report.verdict.ServiceHostNameIndex;
 import org.bolabaden.outrider.report.verdict.StepResult;
@@ -33,11 +33,11 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
     private static final Duration ANSWER = Duration.ofSeconds(3);
 
     /** Has Outrider's own request sent now, and waits a moment for its answer. */
-    public static void ask(String asked, QueryableStages stages) throws InterruptedException {
+    public static void ask(String asked, StageQueryFacade stages) throws InterruptedException {
         stages.frontDoor().askNow(nameOf(asked, stages), ANSWER);
     }
 
-    private static String nameOf(String asked, QueryableStages stages) {
+    private static String nameOf(String asked, StageQueryFacade stages) {
         try {
             return ServiceLookup.passed(asked, stages)
                     .map(PassthroughService::service)
@@ -58,7 +58,7 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
      *
      * @throws NotFoundException if nothing asks for the name, or its service has no host name
      */
-    public static NameJson of(String asked, QueryableStages stages) throws InterruptedException {
+    public static NameJson of(String asked, StageQueryFacade stages) throws InterruptedException {
         String typed = hostOf(asked);
         NodeStateWithVerdict judged = stages.verdict().judge();
         Optional<PassthroughService> passed = ServiceLookup.passed(asked, stages);
@@ -94,14 +94,14 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
     }
 
     private static NameJson of(
-            String host, Optional<TracedRequestTarget> to, NodeStateWithVerdict judged, QueryableStages stages)
+            String host, Optional<TracedRequestTarget> to, NodeStateWithVerdict judged, StageQueryFacade stages)
             throws InterruptedException {
         RequestPathTracer steps = new RequestPathTracer(judged.state(), judged.overview(), host, to);
         return new NameJson(
                 host, to.map(one -> one.service().name().value()), lookedUp(host, steps, stages), steps.curl());
     }
 
-    private static List<StepResult> lookedUp(String host, RequestPathTracer steps, QueryableStages stages)
+    private static List<StepResult> lookedUp(String host, RequestPathTracer steps, StageQueryFacade stages)
             throws InterruptedException {
         if (!steps.hasFullName()) {
             return steps.all(List.of(), false);

@@ -47,7 +47,7 @@ final class PassthroughServiceJson {
     }
 
     /** Returns the copies as the status page shows them. */
-    static List<PageJson.Cell> cells(PassthroughService passed, BackendTrafficDetails.Source details) {
+    static List<StatusPageJson.Cell> cells(PassthroughService passed, BackendTrafficDetails.Source details) {
         return passed.byBackend().entrySet().stream()
                 .map(one -> cell(
                         one.getKey(),
@@ -56,8 +56,8 @@ final class PassthroughServiceJson {
                 .toList();
     }
 
-    private static PageJson.Cell cell(Backend backend, PassthroughReplicas.Copy copy, BackendTrafficDetails details) {
-        return new PageJson.Cell(
+    private static StatusPageJson.Cell cell(Backend backend, PassthroughReplicas.Copy copy, BackendTrafficDetails details) {
+        return new StatusPageJson.Cell(
                 backend.id().endpoint().toString(),
                 backend.node().value(),
                 copy.status().word(),

@@ -15,11 +15,11 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.sentinel.PrimaryStatus;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.plan.EffectiveBackends;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.history.HistoryRecordingStage;
-import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.bolabaden.outrider.support.observe.Traffic;
 
 /** Services, their backends and the plan as JSON. This is public API: change it only on purpose. */
@@ -54,7 +54,7 @@ public final class ServiceJson {
             List<Backend> backends,
             Optional<PrimaryJson.Primary> primary,
             Optional<List<PrimaryJson.Failover>> failovers,
-            Optional<DiscoveredJson.Route> discovered,
+            Optional<DiscoveredRoutesJson.Route> discovered,
             Optional<Traffic> traffic,
             Optional<ContainerAccess> fromContainers) {}
 
@@ -101,7 +101,7 @@ public final class ServiceJson {
             int fullWeight,
             Optional<Integer> share,
             boolean serving,
-            Optional<EffectiveBackends.Out> out,
+            Optional<BackendsReceivingTraffic.Out> out,
             Optional<Instant> since,
             String reason,
             String rule,
@@ -173,11 +173,11 @@ public final class ServiceJson {
             String role,
             boolean serving,
             String reason,
-            Optional<EffectiveBackends.Out> out) {}
+            Optional<BackendsReceivingTraffic.Out> out) {}
 
-    public static List<Service> services(QueryableStages stages) {
+    public static List<Service> services(StageQueryFacade stages) {
         Map<BackendId, BackendHealth> health = stages.health().snapshot();
-        EffectiveBackends proxies = stages.proxies();
+        BackendsReceivingTraffic proxies = stages.proxies();
         var all = stages.plan();
         ContainerAccessFactory accesses = new ContainerAccessFactory(stages);
         BackendTrafficDetails.Source details = BackendTrafficDetails.of(stages);
@@ -190,7 +190,7 @@ public final class ServiceJson {
     }
 
     /** Returns the service with this name, or the one that serves this host and path. */
-    public static Service service(String name, QueryableStages stages) {
+    public static Service service(String name, StageQueryFacade stages) {
         BackendTrafficDetails.Source details = BackendTrafficDetails.of(stages);
         return ServiceLookup.passed(name, stages)
                 .map(passed -> PassthroughServiceJson.of(passed, details))
@@ -206,8 +206,8 @@ public final class ServiceJson {
     private static Service service(
             ServicePlan plan,
             Map<BackendId, BackendHealth> health,
-            EffectiveBackends proxies,
-            QueryableStages stages,
+            BackendsReceivingTraffic proxies,
+            StageQueryFacade stages,
             ContainerAccessFactory accesses,
             BackendTrafficDetails.Source details) {
         return service(
@@ -230,7 +230,7 @@ public final class ServiceJson {
     public static Service service(
             ServicePlan plan,
             Map<BackendId, BackendHealth> health,
-            EffectiveBackends.Served served,
+            BackendsReceivingTraffic.Served served,
             Optional<PrimaryStatus> primary,
             Optional<HistoryRecordingStage> history,
             Optional<ContainerAccess> fromContainers,
@@ -259,7 +259,7 @@ public final class ServiceJson {
                 backends,
                 primary.map(PrimaryJson::primary),
                 primary.map(PrimaryJson::failovers),
-                DiscoveredJson.route(service),
+                DiscoveredRoutesJson.route(service),
                 history.flatMap(past -> past.traffic(service.name().value())),
                 fromContainers);
     }
@@ -267,7 +267,7 @@ public final class ServiceJson {
     private static Backend backend(
             ServicePlan plan,
             ServerPlan server,
-            EffectiveBackends.Served served,
+            BackendsReceivingTraffic.Served served,
             Optional<BackendHealth> known,
             Optional<HistoryRecordingStage> history,
             BackendTrafficDetails details) {
@@ -329,17 +329,17 @@ public final class ServiceJson {
         return Math.round(nanos / 1_000.0) / 1_000.0;
     }
 
-    public static Plan plan(QueryableStages stages) {
+    public static Plan plan(StageQueryFacade stages) {
         List<PlannedServer> servers = new ArrayList<>();
-        EffectiveBackends proxies = stages.proxies();
+        BackendsReceivingTraffic proxies = stages.proxies();
         stages.plan().services().values().forEach(service -> {
-            EffectiveBackends.Served served = proxies.served(service);
+            BackendsReceivingTraffic.Served served = proxies.served(service);
             service.servers().forEach(server -> servers.add(planned(server, served)));
         });
         return new Plan(stages.plan().sequence(), servers);
     }
 
-    private static PlannedServer planned(ServerPlan server, EffectiveBackends.Served served) {
+    private static PlannedServer planned(ServerPlan server, BackendsReceivingTraffic.Served served) {
         return new PlannedServer(
                 server.backend().id().service().value(),
                 server.backend().id().endpoint().toString(),

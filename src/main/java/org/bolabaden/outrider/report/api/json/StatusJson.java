@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.render.OutputStatus;
-import org.bolabaden.outrider.config.distribution.DistributionStatus;
+import org.bolabaden.outrider.config.distribution.RegistrySyncStatus;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
-import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.observe.Version;
 
@@ -121,7 +121,7 @@ public final class StatusJson {
      */
     public record Problem(String type, String title, int status, String detail) {}
 
-    public static Status status(QueryableStages stages) {
+    public static Status status(StageQueryFacade stages) {
         List<ServiceJson.Service> services = ServiceJson.services(stages);
         List<ServiceJson.Backend> backends = services.stream()
                 .flatMap(service -> service.backends().stream())
@@ -160,14 +160,14 @@ public final class StatusJson {
     }
 
     /** Returns whether the registry and all outputs match the configuration files. */
-    private static boolean isSettled(QueryableStages stages) {
+    private static boolean isSettled(StageQueryFacade stages) {
         return stages.registry().error().isEmpty()
                 && stages.distribution().status().remoteError().isEmpty()
                 && stages.outputs().statuses().stream().allMatch(output -> output.state() == OutputStatus.State.LIVE);
     }
 
-    public static RegistryStatus registry(QueryableStages stages) {
-        DistributionStatus came = stages.distribution().status();
+    public static RegistryStatus registry(StageQueryFacade stages) {
+        RegistrySyncStatus came = stages.distribution().status();
         return new RegistryStatus(
                 stages.services().files(),
                 stages.registry().running().at(),
@@ -193,14 +193,14 @@ public final class StatusJson {
                 .toList();
     }
 
-    public static Reloaded reloaded(QueryableStages stages) {
+    public static Reloaded reloaded(StageQueryFacade stages) {
         return new Reloaded(
                 isSettled(stages) ? "ok" : "degraded",
                 registry(stages),
                 outputs(stages.outputs().statuses()));
     }
 
-    static HaproxyStatus haproxy(QueryableStages stages) {
+    static HaproxyStatus haproxy(StageQueryFacade stages) {
         Optional<ActualState> actual = stages.actual();
         NodeSettings.Haproxy settings = stages.settings().haproxy();
         return new HaproxyStatus(

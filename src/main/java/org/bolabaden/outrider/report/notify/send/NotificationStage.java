@@ -22,13 +22,13 @@ import org.bolabaden.outrider.report.notify.ActiveAlarms;
 import org.bolabaden.outrider.report.notify.NotificationTracker;
 import org.bolabaden.outrider.report.verdict.LatestVerdict;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.FaultCauseProvider;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
 
 /** The stage that notifies all receivers. It follows the verdict, the event log, and the settings as they change. */
-public final class NotificationStage implements Stage, FaultCauseProvider {
+public final class NotificationStage implements Stage, DiagnosticsProvider {
     private final String node;
     private final MessageSender sender;
     private final InstantSource clock;

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.report.notify.ActiveAlarms;
 import org.bolabaden.outrider.report.notify.Message;
 import org.bolabaden.outrider.report.notify.NotificationTracker;
 import org.bolabaden.outrider.report.notify.ReceiverRules;
-import org.bolabaden.outrider.report.notify.SenderStagger;
+import org.bolabaden.outrider.report.notify.PeerSendOrderCoordinator;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -56,7 +56,7 @@ final class ReceiverWorker implements AutoCloseable {
     private final PeriodicWorker worker;
     private final DeliveryFailureReporter fault;
     private final Supplier<PeerDeliverySync> link;
-    private final SenderStagger sendingTurn;
+    private final PeerSendOrderCoordinator sendingTurn;
     private final ReceiverFingerprint identity = new ReceiverFingerprint();
     private volatile Optional<AlertDeliveryReport> report = Optional.empty();
     private volatile NotificationReceiver receiver;
@@ -83,7 +83,7 @@ final class ReceiverWorker implements AutoCloseable {
         this.events = events;
         this.counts = counts;
         this.fault = new DeliveryFailureReporter(receiver.name(), events);
-        this.sendingTurn = new SenderStagger(node);
+        this.sendingTurn = new PeerSendOrderCoordinator(node);
         this.tracker = new NotificationTracker(node, ReceiverRules.of(receiver), clock.instant());
         this.worker = new PeriodicWorker(
                 "notify-" + receiver.name(), LONGEST_TURN, LONGEST_SLEEP, Duration.ZERO, this::turn, this::failed);

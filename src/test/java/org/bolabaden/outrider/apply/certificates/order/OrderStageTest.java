@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
-import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
+import org.bolabaden.outrider.apply.certificates.CertificateRequester;
 import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeKeyPairs;
 import org.bolabaden.outrider.apply.certificates.order.acme.PebbleServer;
@@ -336,7 +336,7 @@ class OrderStageTest {
         assertThat(awaitFailure(node.start()))
                 .contains("the CA refused (connection)", "no answer comes from port 80 of 127.0.0.2:");
 
-        CertificateOrderer.Order order = node.orders().orders().getFirst();
+        CertificateRequester.Order order = node.orders().orders().getFirst();
         assertThat(order.due().orElseThrow())
                 .isBefore(order.failure().orElseThrow().at().plusSeconds(31));
     }
@@ -471,7 +471,7 @@ class OrderStageTest {
                 .contains("nas.lab.example.org: validated by http-01", "hidden.second.test: validated by dns-01"));
         assertThat(node.orders().orders())
                 .allMatch(order -> order.failure().isEmpty())
-                .filteredOn(CertificateOrderer.Order::skipped)
+                .filteredOn(CertificateRequester.Order::skipped)
                 .singleElement()
                 .satisfies(order -> assertThat(order.state()).contains("this wildcard is optional", "is a CNAME"));
     }
@@ -481,7 +481,7 @@ class OrderStageTest {
         TxtRecordClient.Text text = new TxtRecordClient.Text("_acme-challenge.shop.spf.example.org", "d".repeat(43));
         OrderingNode node = withDns("alder");
         NodeSettings settings = new ConfigurationDirectory(directory.resolve("alder"), Map.of()).settings();
-        ChallengeNetworkClients.ofTheMachine(vertx)
+        ChallengeSolverDependencies.ofTheMachine(vertx)
                 .texts(settings, new OrderStateFiles(settings.stateDir(), event -> {}))
                 .orElseThrow()
                 .add(text);
@@ -511,7 +511,7 @@ class OrderStageTest {
 
         eventually(() -> assertThat(birch.orders().orders()).singleElement().satisfies(order -> {
             assertThat(order.failure()).isPresent();
-            CertificateOrderer.Failure failure = order.failure().orElseThrow();
+            CertificateRequester.Failure failure = order.failure().orElseThrow();
             assertThat(failure.reason()).contains("the CA refused");
             assertThat(order.due().orElseThrow()).isAfterOrEqualTo(failure.at().plusSeconds(60));
         }));

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificateSource;
-import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificateStatus;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
@@ -127,10 +127,10 @@ final class OrderingNode implements AutoCloseable, PeerCertificateSource {
         return this;
     }
 
-    private ChallengeNetworkClients challengeTypes() {
+    private ChallengeSolverDependencies challengeTypes() {
         VertxHttpClient web = new VertxHttpClient(vertx, Duration.ofSeconds(5), 4_096);
 
-        return new ChallengeNetworkClients(
+        return new ChallengeSolverDependencies(
                 new Http01TokenFetcher(web, host -> dns.of(host), httpPort, patience),
                 new TxtPropagationWait(dnsPort, Duration.ofSeconds(30), blind, margins),
                 web,
@@ -142,14 +142,14 @@ final class OrderingNode implements AutoCloseable, PeerCertificateSource {
     }
 
     @Override
-    public List<PeerCertificates> all() {
+    public List<PeerCertificateStatus> all() {
         return peers.stream()
                 .map(peer -> {
                     Optional<NodeCertificateInventory> report =
                             Optional.ofNullable(peer.certificates).flatMap(CertificateStage::report);
-                    return new PeerCertificates(
+                    return new PeerCertificateStatus(
                             new NodeName(peer.name),
-                            report.isPresent() ? PeerCertificates.Contact.UP : PeerCertificates.Contact.DOWN,
+                            report.isPresent() ? PeerCertificateStatus.Contact.UP : PeerCertificateStatus.Contact.DOWN,
                             report);
                 })
                 .toList();

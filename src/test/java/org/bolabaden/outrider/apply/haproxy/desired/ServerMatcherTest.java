@@ -61,7 +61,7 @@ class ServerMatcherTest {
         haproxy("mixed", "one", "10.0.0.1", 6379);
         haproxy("mixed", "other", "10.0.0.9", 80);
 
-        ServerMapping binding =
+        RegistryToHaproxyMapping binding =
                 bind(Plans.service("redis-main").ready("10.0.0.1", 6379).ready("10.0.0.2", 6379));
 
         assertThat(binding.backends()).containsExactly(Map.entry(new ServiceName("redis-main"), "cache"));
@@ -124,7 +124,7 @@ class ServerMatcherTest {
         haproxy("pool", "label", "10.9.9.9", 9);
         haproxy("pool", "twice", "10.9.9.9", 9);
 
-        ServerMapping binding = bind(Plans.service("pool")
+        RegistryToHaproxyMapping binding = bind(Plans.service("pool")
                 .ready("exact.org", 1)
                 .ready("10.0.0.2", 2)
                 .ready("named.org", 3)
@@ -146,10 +146,10 @@ class ServerMatcherTest {
     void whatWasBoundByAddressStaysBoundWhenTheAddressMoves() {
         haproxy("cache", "one", "10.0.0.1", 6379);
         List<Service> services = Plans.service("redis-main").ready("node", 6379).registry();
-        ServerMapping before = ServerMatcher.bind(
-                services, backend -> Optional.of(InetAddress.ofLiteral("10.0.0.1")), actual(), ServerMapping.NONE);
+        RegistryToHaproxyMapping before = ServerMatcher.bind(
+                services, backend -> Optional.of(InetAddress.ofLiteral("10.0.0.1")), actual(), RegistryToHaproxyMapping.NONE);
 
-        ServerMapping after = ServerMatcher.bind(
+        RegistryToHaproxyMapping after = ServerMatcher.bind(
                 services, backend -> Optional.of(InetAddress.ofLiteral("10.0.0.7")), actual(), before);
 
         assertThat(after).isEqualTo(before);
@@ -163,7 +163,7 @@ class ServerMatcherTest {
         haproxy("pool", "by-hand", "10.0.0.3", 80);
         haproxy("other", "gone.org:80", "10.0.0.1", 80);
 
-        ServerMapping binding = bind(Plans.service("pool").ready("stays.org", 80));
+        RegistryToHaproxyMapping binding = bind(Plans.service("pool").ready("stays.org", 80));
 
         assertThat(binding.surplus(actual()))
                 .containsExactly(Map.entry("pool", List.of(new ServerRef("pool", "gone.org:80"))));
@@ -184,7 +184,7 @@ class ServerMatcherTest {
         haproxy("site:edge", "edge.org:443", "10.0.0.1", 443);
         haproxy("site:edge", "node1:80", "10.0.0.2", 80);
 
-        ServerMapping binding =
+        RegistryToHaproxyMapping binding =
                 bind(Plans.service("site").http().ready("node1", 80).tls("edge.org"));
 
         assertThat(binding.servers())
@@ -195,11 +195,11 @@ class ServerMatcherTest {
     void anAddressThatTheRegistryGivesAsALiteralNeedsNoLookUp() {
         haproxy("cache", "one", "10.0.0.1", 6379);
 
-        ServerMapping binding = ServerMatcher.bind(
+        RegistryToHaproxyMapping binding = ServerMatcher.bind(
                 Plans.service("redis-main").ready("10.0.0.1", 6379).registry(),
                 backend -> Optional.empty(),
                 actual(),
-                ServerMapping.NONE);
+                RegistryToHaproxyMapping.NONE);
 
         assertThat(binding.servers())
                 .containsExactly(Map.entry(id("redis-main", "10.0.0.1", 6379), new ServerRef("cache", "one")));
@@ -208,16 +208,16 @@ class ServerMatcherTest {
     @Test
     void aServerOfTheSameNameInAnotherBackendIsNotTheOneThatItHad() {
         haproxy("pool", "one", "10.9.9.9", 9);
-        ServerMapping before = new ServerMapping(Map.of(), Map.of(id("pool", "node", 80), new ServerRef("old", "one")));
+        RegistryToHaproxyMapping before = new RegistryToHaproxyMapping(Map.of(), Map.of(id("pool", "node", 80), new ServerRef("old", "one")));
 
-        ServerMapping binding = ServerMatcher.bind(
+        RegistryToHaproxyMapping binding = ServerMatcher.bind(
                 Plans.service("pool").ready("node", 80).registry(), ServerMatcher::literal, actual(), before);
 
         assertThat(binding.servers()).isEmpty();
     }
 
-    private ServerMapping bind(Plans plans) {
-        return ServerMatcher.bind(plans.registry(), ServerMatcher::literal, actual(), ServerMapping.NONE);
+    private RegistryToHaproxyMapping bind(Plans plans) {
+        return ServerMatcher.bind(plans.registry(), ServerMatcher::literal, actual(), RegistryToHaproxyMapping.NONE);
     }
 
     private ActualState actual() {

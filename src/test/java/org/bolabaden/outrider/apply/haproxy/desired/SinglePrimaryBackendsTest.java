@@ -11,7 +11,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.plan.ServerApplyOptions;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ class SinglePrimaryBackendsTest {
                 Weight.DEFAULT,
                 false,
                 false,
-                ServerApplyOptions.PLAIN);
+                ServerStateChangeOptions.PLAIN);
     }
 
     private static SinglePrimaryBackends of(Admin a, Admin b) {

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.CheckModel;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.HopModel;
-import org.bolabaden.outrider.apply.render.model.HostRuleStyle;
+import org.bolabaden.outrider.apply.render.model.TlsHostMatcherSyntax;
 import org.bolabaden.outrider.apply.render.model.Ipv6Model;
 import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
 import org.bolabaden.outrider.apply.render.model.PoolModel;
@@ -180,8 +180,8 @@ class OccupiedPortsTest {
                         null,
                         "",
                         0,
-                        HostRuleStyle.BY_NAME,
-                        HostRuleStyle.BY_NAME),
+                        TlsHostMatcherSyntax.BY_NAME,
+                        TlsHostMatcherSyntax.BY_NAME),
                 SiteModel.PLAIN);
     }
 }

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.FollowedHaproxyServer;
+import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
@@ -209,7 +209,7 @@ class CopiedChecksTest {
 
         assertThat(passes(server)).isTrue();
         assertThat(secure.handshakes).hasValue(1);
-        assertThat(server.followed().orElseThrow().checking()).isEqualTo(FollowedHaproxyServer.Checking.IN_DOUBT);
+        assertThat(server.followed().orElseThrow().checking()).isEqualTo(ExistingHaproxyServerRef.Checking.IN_DOUBT);
     }
 
     @Test

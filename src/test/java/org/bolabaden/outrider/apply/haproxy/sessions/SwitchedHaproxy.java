@@ -18,10 +18,10 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
-import org.bolabaden.outrider.apply.haproxy.sync.ApplierListener;
+import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
+import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.apply.haproxy.sync.PreviousRunOverrides;
-import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.observe.Event;
 
@@ -35,7 +35,7 @@ final class SwitchedHaproxy implements AutoCloseable {
     final List<String> told = new CopyOnWriteArrayList<>();
     private final List<Long> applied = new CopyOnWriteArrayList<>();
     private final NonPrimarySessionCloser cutter;
-    private final RuntimeApplier applier;
+    private final HaproxyPlanApplier applier;
 
     /** One whose old workers can be reached, or not. */
     SwitchedHaproxy(HaproxyProcess haproxy, boolean master) throws IOException {
@@ -50,14 +50,14 @@ final class SwitchedHaproxy implements AutoCloseable {
                 this::told,
                 (service, kind, at, detail) -> {},
                 Clock.systemUTC(),
-                Ticker.SYSTEM);
-        ApplierListener listener = new ApplierListener() {
+                ClockAndSleeper.SYSTEM);
+        ReconcileMetricsListener listener = new ReconcileMetricsListener() {
             @Override
             public void applied(long sequence, Duration sinceCause, int commands) {
                 applied.add(sequence);
             }
         };
-        applier = new RuntimeApplier(
+        applier = new HaproxyPlanApplier(
                 new RuntimeSocket(relay.address()),
                 new HaproxyConfigLocator(Optional.empty(), List.of()),
                 PreviousRunOverrides.NONE,
@@ -65,7 +65,7 @@ final class SwitchedHaproxy implements AutoCloseable {
                 listener,
                 found -> 0,
                 cutter,
-                Ticker.SYSTEM);
+                ClockAndSleeper.SYSTEM);
         cutter.start();
         applier.start();
     }

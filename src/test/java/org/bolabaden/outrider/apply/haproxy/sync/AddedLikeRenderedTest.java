@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import org.bolabaden.outrider.apply.haproxy.RenderedHaproxy;
-import org.bolabaden.outrider.apply.haproxy.desired.ConfiguredServers;
+import org.bolabaden.outrider.apply.haproxy.desired.BackendServerLines;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.config.registry.Backend;
@@ -37,9 +37,9 @@ class AddedLikeRenderedTest {
     void hasAllThatItsLineHas(String template, String section, String service, String there, String added)
             throws Exception {
         Map<String, Backend> registered = new HashMap<>();
-        ConfiguredServers before = rendered(template, section, service, there, registered);
-        ConfiguredServers after = rendered(template, section, service, there + ", " + added, registered);
-        ConfiguredServers.Line line = after.servers().getLast();
+        BackendServerLines before = rendered(template, section, service, there, registered);
+        BackendServerLines after = rendered(template, section, service, there + ", " + added, registered);
+        BackendServerLines.Line line = after.servers().getLast();
         assertThat(before.has(line.name())).isFalse();
 
         Backend backend = Objects.requireNonNull(registered.get(line.name()));
@@ -48,7 +48,7 @@ class AddedLikeRenderedTest {
         assertThat(line.options().toString()).contains("observe layer4", "on-marked-down shutdown-sessions");
     }
 
-    private ConfiguredServers rendered(
+    private BackendServerLines rendered(
             String template, String section, String service, String backends, Map<String, Backend> registered)
             throws Exception {
         String port = section.equals("tcp") ? "port: 6000, " : "";
@@ -65,6 +65,6 @@ class AddedLikeRenderedTest {
                         .backends()
                         .forEach(backend -> registered.put(backend.id().serverName(), backend)));
         String text = new Renderer().render(template, TemplateModelBuilder.of("1", "v", settings, plan, true));
-        return Objects.requireNonNull(ConfiguredServers.byBackend(text).get(service));
+        return Objects.requireNonNull(BackendServerLines.byBackend(text).get(service));
     }
 }

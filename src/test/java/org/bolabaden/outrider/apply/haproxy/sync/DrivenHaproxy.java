@@ -13,7 +13,7 @@ import org.awaitility.core.ThrowingRunnable;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
+import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
 /** A real HAProxy and an applier that drives it, whose events are recorded. Closing stops both. */
 public final class DrivenHaproxy implements AutoCloseable {
     public final HaproxyProcess haproxy;
-    public final RuntimeApplier applier;
+    public final HaproxyPlanApplier applier;
     final List<Event> events = new CopyOnWriteArrayList<>();
     final List<Long> applied = new CopyOnWriteArrayList<>();
     final AtomicInteger drifts = new AtomicInteger();
@@ -31,13 +31,13 @@ public final class DrivenHaproxy implements AutoCloseable {
         this(haproxy, found -> 0);
     }
 
-    DrivenHaproxy(HaproxyProcess haproxy, RuntimeApplier.FirstMeeting meeting) {
+    DrivenHaproxy(HaproxyProcess haproxy, HaproxyPlanApplier.FirstMeeting meeting) {
         this(haproxy, meeting, false);
     }
 
-    DrivenHaproxy(HaproxyProcess haproxy, RuntimeApplier.FirstMeeting meeting, boolean upgraded) {
+    DrivenHaproxy(HaproxyProcess haproxy, HaproxyPlanApplier.FirstMeeting meeting, boolean upgraded) {
         this.haproxy = haproxy;
-        ApplierListener listener = new ApplierListener() {
+        ReconcileMetricsListener listener = new ReconcileMetricsListener() {
             @Override
             public void applied(long sequence, Duration sinceCause, int commands) {
                 applied.add(sequence);
@@ -49,7 +49,7 @@ public final class DrivenHaproxy implements AutoCloseable {
             }
         };
         PreviousRunOverrides earlier = new PreviousRunOverrides(Optional.empty(), upgraded, false);
-        applier = applier(haproxy.runtime(), earlier, events::add, listener, meeting, new Ticker() {
+        applier = applier(haproxy.runtime(), earlier, events::add, listener, meeting, new ClockAndSleeper() {
             @Override
             public long nanos() {
                 return System.nanoTime() + skipped.get();
@@ -57,33 +57,33 @@ public final class DrivenHaproxy implements AutoCloseable {
 
             @Override
             public void rest(long nanos) {
-                Ticker.SYSTEM.rest(nanos);
+                ClockAndSleeper.SYSTEM.rest(nanos);
             }
         });
         applier.start();
     }
 
     /** Returns an applier that reads no haproxy.cfg, and does not follow up on sessions after a switch. */
-    public static RuntimeApplier applier(
-            RuntimeSocket socket, EventSink events, ApplierListener listener, RuntimeApplier.FirstMeeting meeting) {
-        return applier(socket, PreviousRunOverrides.NONE, events, listener, meeting, Ticker.SYSTEM);
+    public static HaproxyPlanApplier applier(
+            RuntimeSocket socket, EventSink events, ReconcileMetricsListener listener, HaproxyPlanApplier.FirstMeeting meeting) {
+        return applier(socket, PreviousRunOverrides.NONE, events, listener, meeting, ClockAndSleeper.SYSTEM);
     }
 
-    static RuntimeApplier applier(
+    static HaproxyPlanApplier applier(
             RuntimeSocket socket,
             PreviousRunOverrides earlier,
             EventSink events,
-            ApplierListener listener,
-            RuntimeApplier.FirstMeeting meeting,
-            Ticker ticks) {
-        return new RuntimeApplier(
+            ReconcileMetricsListener listener,
+            HaproxyPlanApplier.FirstMeeting meeting,
+            ClockAndSleeper ticks) {
+        return new HaproxyPlanApplier(
                 socket,
                 new HaproxyConfigLocator(Optional.empty(), List.of()),
                 earlier,
                 events,
                 listener,
                 meeting,
-                SinglePrimaryListener.NONE,
+                SinglePrimaryChangeListener.NONE,
                 ticks);
     }
 

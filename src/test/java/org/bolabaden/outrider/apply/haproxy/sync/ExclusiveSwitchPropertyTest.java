@@ -19,7 +19,7 @@ import net.jqwik.api.constraints.IntRange;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
-import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMatcher;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
@@ -132,7 +132,7 @@ class ExclusiveSwitchPropertyTest {
         List<Service> services = plan.services().values().stream()
                 .map(service -> service.service())
                 .toList();
-        ServerMapping binding = ServerMatcher.bind(services, ServerMatcher::literal, actual, ServerMapping.NONE);
+        RegistryToHaproxyMapping binding = ServerMatcher.bind(services, ServerMatcher::literal, actual, RegistryToHaproxyMapping.NONE);
         return ServerDiff.difference(
                 DesiredState.of(
                         plan,
@@ -143,7 +143,7 @@ class ExclusiveSwitchPropertyTest {
                         new HealthCheckTypeDetector(),
                         UserHaproxyConfig.NONE),
                 actual,
-                new CommandConstraints(
+                new ServerChangeConstraints(
                         Set.of(),
                         ref -> true,
                         server -> false,

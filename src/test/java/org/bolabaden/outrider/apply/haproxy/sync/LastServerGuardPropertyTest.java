@@ -18,7 +18,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
-import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMatcher;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
@@ -30,8 +30,8 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.ServerApplyOptions;
-import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
@@ -96,8 +96,8 @@ class LastServerGuardPropertyTest {
 
         for (int round = 0; round < 3; round++) {
             ActualState now = model.state();
-            ServerMapping binding = ServerMatcher.bind(
-                    List.of(TestBackends.service(backends)), ServerMatcher::literal, now, ServerMapping.NONE);
+            RegistryToHaproxyMapping binding = ServerMatcher.bind(
+                    List.of(TestBackends.service(backends)), ServerMatcher::literal, now, RegistryToHaproxyMapping.NONE);
             ServerDiff.difference(
                             DesiredState.of(
                                     plan,
@@ -108,7 +108,7 @@ class LastServerGuardPropertyTest {
                                     new HealthCheckTypeDetector(),
                                     UserHaproxyConfig.NONE),
                             now,
-                            new CommandConstraints(
+                            new ServerChangeConstraints(
                                     Set.of(),
                                     ref -> sure,
                                     server -> false,
@@ -137,7 +137,7 @@ class LastServerGuardPropertyTest {
                 ready ? wish.role() : Role.ACTIVE,
                 Optional.empty(),
                 "a test says so",
-                new ServerApplyOptions(Order.APPLY, !ready && !wish.proven(), false, false));
+                new ServerStateChangeOptions(Order.APPLY, !ready && !wish.proven(), false, false));
     }
 
     @Provide

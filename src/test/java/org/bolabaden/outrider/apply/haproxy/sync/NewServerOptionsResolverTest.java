@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import org.bolabaden.outrider.apply.haproxy.Plans;
-import org.bolabaden.outrider.apply.haproxy.desired.ConfiguredServers;
+import org.bolabaden.outrider.apply.haproxy.desired.BackendServerLines;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.junit.jupiter.api.Test;
 
@@ -62,7 +62,7 @@ class NewServerOptionsResolverTest {
     void aNameThatIsAskedForByTlsIsTheNewOnes() {
         Map<String, Backend> registered =
                 registered(Plans.service("site").tls("a.example.org").tls("b.example.org"));
-        ConfiguredServers servers = servers("""
+        BackendServerLines servers = servers("""
                 backend site
                   server a.example.org:443 10.0.0.1:443 ssl verify required ca-file @system-ca sni str(a.example.org) verifyhost a.example.org
                 """);
@@ -126,8 +126,8 @@ class NewServerOptionsResolverTest {
                 .reach();
     }
 
-    private static ConfiguredServers servers(String configuration) {
-        return Objects.requireNonNull(ConfiguredServers.byBackend(configuration).get("site"));
+    private static BackendServerLines servers(String configuration) {
+        return Objects.requireNonNull(BackendServerLines.byBackend(configuration).get("site"));
     }
 
     private static Map<String, Backend> registered(Plans plans) {

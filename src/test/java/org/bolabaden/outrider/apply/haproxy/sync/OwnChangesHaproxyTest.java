@@ -22,7 +22,7 @@ import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
+import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -47,9 +47,9 @@ class OwnChangesHaproxyTest {
 
     private TcpServer checked;
     private HaproxyProcess haproxy;
-    private RuntimeApplier applier;
+    private HaproxyPlanApplier applier;
     private long sequence;
-    private ApplierListener listener = ApplierListener.NONE;
+    private ReconcileMetricsListener listener = ReconcileMetricsListener.NONE;
     private HaproxyVersion version = HaproxyVersion.V2_6;
     private List<String> names = List.of("one", "two", "three");
 
@@ -77,7 +77,7 @@ class OwnChangesHaproxyTest {
                 event -> {},
                 listener,
                 found -> 0,
-                Ticker.SYSTEM);
+                ClockAndSleeper.SYSTEM);
         applier.start();
     }
 
@@ -210,7 +210,7 @@ class OwnChangesHaproxyTest {
 
     @Test
     void aReplicaWithAQuickCheckStaysOutThoughOutriderWasLateOnce() throws IOException {
-        listener = new ApplierListener() {
+        listener = new ReconcileMetricsListener() {
             @Override
             public void applied(long sequence, Duration sinceCause, int commands) {
                 await().pollDelay(Duration.ofMillis(600)).until(() -> serving().size() > 1);
@@ -301,7 +301,7 @@ class OwnChangesHaproxyTest {
         version = recent;
         start("no-check", "set server pool/one health down", "set server pool/two health down");
 
-        try (DeadMansSwitch atOurEnd = new DeadMansSwitch(haproxy.runtime(), Ticker.SYSTEM)) {
+        try (DeadMansSwitch atOurEnd = new DeadMansSwitch(haproxy.runtime(), ClockAndSleeper.SYSTEM)) {
             for (String name : List.of("one", "two", "one", "two")) {
                 List<Command> commands = List.of(new Command.HealthUp(new ServerRef(POOL, name)));
                 await().atMost(Duration.ofMinutes(1))
@@ -334,7 +334,7 @@ class OwnChangesHaproxyTest {
         haproxy.restart();
         List<Command> commands = List.of(new Command.HealthUp(new ServerRef(POOL, "one")));
 
-        try (DeadMansSwitch atOurEnd = new DeadMansSwitch(haproxy.runtime(), Ticker.SYSTEM)) {
+        try (DeadMansSwitch atOurEnd = new DeadMansSwitch(haproxy.runtime(), ClockAndSleeper.SYSTEM)) {
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> atOurEnd.leave(commands, haproxy.read()).isEmpty() == left);
 
@@ -348,7 +348,7 @@ class OwnChangesHaproxyTest {
         version = recent;
         start("no-check");
         applier.close();
-        ApplierListener killed = new ApplierListener() {
+        ReconcileMetricsListener killed = new ReconcileMetricsListener() {
             @Override
             public void commands(int accepted, int refused) {
                 throw new IllegalStateException("killed");
@@ -360,8 +360,8 @@ class OwnChangesHaproxyTest {
                 PreviousRunOverrides.NONE,
                 event -> {},
                 killed,
-                SinglePrimaryListener.NONE,
-                Ticker.SYSTEM);
+                SinglePrimaryChangeListener.NONE,
+                ClockAndSleeper.SYSTEM);
 
         assertThatThrownBy(() -> sync.converge(
                         pool().ready(HOST, 1).maint(HOST, 2).ready(HOST, 3, 0).plan(1)))

@@ -18,7 +18,7 @@ import net.jqwik.api.Provide;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
-import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMatcher;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
@@ -50,7 +50,7 @@ class ServerDiffPropertyTest {
             @ForAll("wishes") List<Wish> wishes, @ForAll("found") List<Found> found, @ForAll boolean fixed) {
         Plan plan = plan(wishes);
         HaproxyModel model = new HaproxyModel(actual(found), fixed ? Set.of(POOL) : Set.of());
-        CommandConstraints quirks = new CommandConstraints(
+        ServerChangeConstraints quirks = new ServerChangeConstraints(
                 fixed ? Set.of(POOL) : Set.of(),
                 ref -> true,
                 server -> false,
@@ -74,7 +74,7 @@ class ServerDiffPropertyTest {
             @ForAll("wishes") List<Wish> wishes, @ForAll("found") List<Found> found) {
         Plan plan = plan(wishes);
         HaproxyModel model = new HaproxyModel(actual(found), Set.of());
-        CommandConstraints quirks = new CommandConstraints(
+        ServerChangeConstraints quirks = new ServerChangeConstraints(
                 Set.of(),
                 ref -> true,
                 server -> false,
@@ -100,7 +100,7 @@ class ServerDiffPropertyTest {
         List<Command> commands = difference(
                 plan,
                 model.state(),
-                new CommandConstraints(
+                new ServerChangeConstraints(
                         Set.of(),
                         ref -> true,
                         server -> false,
@@ -124,7 +124,7 @@ class ServerDiffPropertyTest {
         difference(
                         plan,
                         model.state(),
-                        new CommandConstraints(
+                        new ServerChangeConstraints(
                                 Set.of(),
                                 ref -> true,
                                 server -> false,
@@ -174,11 +174,11 @@ class ServerDiffPropertyTest {
                 .ofSize(SERVERS);
     }
 
-    private static List<Command> difference(Plan plan, ActualState actual, CommandConstraints quirks) {
+    private static List<Command> difference(Plan plan, ActualState actual, ServerChangeConstraints quirks) {
         List<Service> services = plan.services().values().stream()
                 .map(service -> service.service())
                 .toList();
-        ServerMapping binding = ServerMatcher.bind(services, ServerMatcher::literal, actual, ServerMapping.NONE);
+        RegistryToHaproxyMapping binding = ServerMatcher.bind(services, ServerMatcher::literal, actual, RegistryToHaproxyMapping.NONE);
         return ServerDiff.difference(
                 DesiredState.of(
                         plan,

@@ -18,8 +18,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.plan.ServerApplyOptions;
-import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,7 @@ class ServerDiffTest {
     private static final int UNCHECKED = 0;
 
     private final Map<ServerRef, ServerState> actual = new LinkedHashMap<>();
-    private CommandConstraints quirks = new CommandConstraints(
+    private ServerChangeConstraints quirks = new ServerChangeConstraints(
             Set.of(),
             ref -> true,
             server -> false,
@@ -87,7 +87,7 @@ class ServerDiffTest {
                 new Weight(100),
                 false,
                 false,
-                ServerApplyOptions.of(asIfUp ? Order.SERVE_AS_IF_UP : Order.APPLY));
+                ServerStateChangeOptions.of(asIfUp ? Order.SERVE_AS_IF_UP : Order.APPLY));
     }
 
     private static DesiredState.Server server(ServerRef ref, Admin admin, int weight) {
@@ -168,7 +168,7 @@ class ServerDiffTest {
     void aWeightIsOursToChangeUntilAnOperatorOrAnAgentGivesAnother() {
         OutriderOverrideTracker touched = new OutriderOverrideTracker(false);
         touched.accepted(new Command.SetWeight(BY_HAND, new Weight(1)));
-        quirks = new CommandConstraints(
+        quirks = new ServerChangeConstraints(
                 Set.of(), ref -> true, server -> false, touched, ref -> false, ref -> false, Set.of());
         DesiredState.Pool pool =
                 new DesiredState.Pool(List.of(server(BY_HAND, Admin.READY, 50)), List.of(), false, true);
@@ -213,7 +213,7 @@ class ServerDiffTest {
 
     @Test
     void aStaticAlgorithmTakesTheWholeWeightOrNone() {
-        quirks = new CommandConstraints(
+        quirks = new ServerChangeConstraints(
                 Set.of("pool"),
                 ref -> true,
                 server -> false,
@@ -256,7 +256,7 @@ class ServerDiffTest {
         found(A, Admin.READY, 100, DOWN, CHECKED);
         assertThat(lines(server(A, Admin.READY, 100, Optional.of(HOST), true))).isEmpty();
 
-        quirks = new CommandConstraints(
+        quirks = new ServerChangeConstraints(
                 Set.of(),
                 ref -> !ref.equals(A),
                 server -> false,

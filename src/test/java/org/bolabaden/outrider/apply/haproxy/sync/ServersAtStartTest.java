@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.apply.haproxy.desired.ConfiguredServers;
+import org.bolabaden.outrider.apply.haproxy.desired.BackendServerLines;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.apply.render.model.ServerModel;
@@ -178,9 +178,9 @@ class ServersAtStartTest {
 
     @Test
     void theTwoLinesCountAsOneServer() throws TemplateException {
-        ConfiguredServers read = ConfiguredServers.byBackend(backend()).get("db");
+        BackendServerLines read = BackendServerLines.byBackend(backend()).get("db");
 
-        assertThat(read.servers()).extracting(ConfiguredServers.Line::host).containsExactly(EARLIER);
+        assertThat(read.servers()).extracting(BackendServerLines.Line::host).containsExactly(EARLIER);
         assertThat(read.conditional()).isFalse();
     }
 }

@@ -12,13 +12,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
-import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMatcher;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.plan.EffectiveBackends;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -51,9 +51,9 @@ class ServersInRotationTest {
         eventually(() -> assertThat(serving(TWO)).containsExactly("b:2"));
         eventually(() -> assertThat(out(TWO, 0))
                 .hasValueSatisfying(out -> assertThat(out)
-                        .returns("haproxy", EffectiveBackends.Out::by)
-                        .returns("down", EffectiveBackends.Out::state)
-                        .extracting(EffectiveBackends.Out::reason)
+                        .returns("haproxy", BackendsReceivingTraffic.Out::by)
+                        .returns("down", BackendsReceivingTraffic.Out::state)
+                        .extracting(BackendsReceivingTraffic.Out::reason)
                         .asString()
                         .startsWith("HAProxy itself has taken site/a:1 out, its check says: L4CON")));
         assertThat(out(TWO, 1)).isEmpty();
@@ -117,7 +117,7 @@ class ServersInRotationTest {
             status.set(404);
 
             eventually(() -> assertThat(serving(TWO)).containsExactly("b:2"));
-            assertThat(out(TWO, 0).orElseThrow()).returns("stopping", EffectiveBackends.Out::state);
+            assertThat(out(TWO, 0).orElseThrow()).returns("stopping", BackendsReceivingTraffic.Out::state);
         } finally {
             server.stop(0);
         }
@@ -127,7 +127,7 @@ class ServersInRotationTest {
     void aProxyThatDoesNotAnswerServesNobody() {
         ServicePlan site = TWO.services().values().iterator().next();
 
-        EffectiveBackends.Served gone = new ServersInRotation(Optional.empty(), ServerMapping.NONE, true).served(site);
+        BackendsReceivingTraffic.Served gone = new ServersInRotation(Optional.empty(), RegistryToHaproxyMapping.NONE, true).served(site);
 
         assertThat(site.servers())
                 .noneMatch(gone::serving)
@@ -147,31 +147,31 @@ class ServersInRotationTest {
                 .iterator()
                 .next();
 
-        assertThat(view(TWO).served(other)).isEqualTo(EffectiveBackends.Served.AS_PLANNED);
+        assertThat(view(TWO).served(other)).isEqualTo(BackendsReceivingTraffic.Served.AS_PLANNED);
     }
 
     private void run(HaproxyVersion version, String... lines) {
         haproxy = HaproxyProcess.of(version).asRendered().backend("site", lines).start();
     }
 
-    private EffectiveBackends view(Plan plan) {
+    private BackendsReceivingTraffic view(Plan plan) {
         ActualState now = haproxy.read();
         List<Service> services =
                 plan.services().values().stream().map(ServicePlan::service).toList();
         return new ServersInRotation(
-                Optional.of(now), ServerMatcher.bind(services, ServerMatcher::literal, now, ServerMapping.NONE), true);
+                Optional.of(now), ServerMatcher.bind(services, ServerMatcher::literal, now, RegistryToHaproxyMapping.NONE), true);
     }
 
     private List<String> serving(Plan plan) {
         ServicePlan site = plan.services().values().iterator().next();
-        EffectiveBackends.Served served = view(plan).served(site);
+        BackendsReceivingTraffic.Served served = view(plan).served(site);
         return site.servers().stream()
                 .filter(served::serving)
                 .map(server -> server.backend().id().serverName())
                 .toList();
     }
 
-    private Optional<EffectiveBackends.Out> out(Plan plan, int server) {
+    private Optional<BackendsReceivingTraffic.Out> out(Plan plan, int server) {
         ServicePlan site = plan.services().values().iterator().next();
         ServerPlan one = site.servers().get(server);
         return view(plan).served(site).out(one);

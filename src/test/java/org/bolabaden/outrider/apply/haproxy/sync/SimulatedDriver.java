@@ -18,7 +18,7 @@ import org.bolabaden.outrider.apply.haproxy.sessions.NonPrimarySessionCloser;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
+import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
 import org.bolabaden.outrider.apply.render.ReloadStrategy;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -30,7 +30,7 @@ import org.bolabaden.outrider.support.process.ProcessRunner;
 /** All that talks to one HAProxy, the product's own, in a time and over sockets that are simulated. */
 public final class SimulatedDriver {
     private final RuntimeSocket socket;
-    private final RuntimeApplier applier;
+    private final HaproxyPlanApplier applier;
     private final NonPrimarySessionCloser cutter;
     private final HaproxyReload reload;
 
@@ -60,11 +60,11 @@ public final class SimulatedDriver {
     /** A driver; nothing is done before it is asked to. */
     public SimulatedDriver(
             Surroundings around,
-            RuntimeApplier.FirstMeeting meeting,
+            HaproxyPlanApplier.FirstMeeting meeting,
             ProcessRunner commands,
             boolean proves,
             Consumer<ReloadStrategy.Outcome> reloaded) {
-        Ticker ticks = new Ticker() {
+        ClockAndSleeper ticks = new ClockAndSleeper() {
             @Override
             public long nanos() {
                 return around.nanos().getAsLong();
@@ -85,12 +85,12 @@ public final class SimulatedDriver {
                 (service, kind, at, detail) -> {},
                 around.clock(),
                 ticks);
-        applier = new RuntimeApplier(
+        applier = new HaproxyPlanApplier(
                 socket,
                 new HaproxyConfigLocator(Optional.of(around.configuration()), List.of(around.configuration())),
                 PreviousRunOverrides.NONE,
                 around.events(),
-                ApplierListener.NONE,
+                ReconcileMetricsListener.NONE,
                 meeting,
                 cutter,
                 ticks);
@@ -105,7 +105,7 @@ public final class SimulatedDriver {
     }
 
     /** What plans are submitted to. */
-    public RuntimeApplier applier() {
+    public HaproxyPlanApplier applier() {
         return applier;
     }
 

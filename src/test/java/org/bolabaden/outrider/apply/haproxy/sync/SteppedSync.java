@@ -16,7 +16,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
+import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
 import org.bolabaden.outrider.support.cause.Cause;
 
 /** A real HAProxy with the backend {@code pool} and a {@code server-state-file}, to which a test applies plans step by step. */
@@ -46,7 +46,7 @@ final class SteppedSync implements AutoCloseable {
                 new HaproxyConfigLocator(Optional.of(haproxy.file()), List.of()),
                 PreviousRunOverrides.in(Files.createDirectories(directory.resolve(state)), false, _ -> {}),
                 _ -> {},
-                new ApplierListener() {
+                new ReconcileMetricsListener() {
                     @Override
                     public void commands(int accepted, int refused) {
                         Runnable once = afterNextCommands;
@@ -54,8 +54,8 @@ final class SteppedSync implements AutoCloseable {
                         once.run();
                     }
                 },
-                SinglePrimaryListener.NONE,
-                new Ticker() {
+                SinglePrimaryChangeListener.NONE,
+                new ClockAndSleeper() {
                     @Override
                     public long nanos() {
                         return nanos;
@@ -63,7 +63,7 @@ final class SteppedSync implements AutoCloseable {
 
                     @Override
                     public void rest(long time) {
-                        Ticker.SYSTEM.rest(time);
+                        ClockAndSleeper.SYSTEM.rest(time);
                     }
                 });
     }

@@ -22,12 +22,12 @@ import org.bolabaden.outrider.apply.haproxy.PatientSocket;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.apply.haproxy.sync.ApplierListener;
+import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy;
-import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
 import org.bolabaden.outrider.apply.haproxy.sync.SharedHaproxyPoll;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.process.FreePorts;
@@ -98,7 +98,7 @@ class PassiveChecksTest {
     @ParameterizedTest
     @EnumSource
     void onlyOnTheHopAnAnswerOf502ToAPostCountsAsAnError(HaproxyVersion version) throws Exception {
-        String hop = HopBackendNames.ofPool(new ServiceName("shop"), EntryPointScheme.HTTPS);
+        String hop = NodeForwardingBackendNames.ofPool(new ServiceName("shop"), EntryPointScheme.HTTPS);
         int owner = FreePorts.next();
         List<String> pool = List.of("mode http", "server owner 127.0.0.1:" + owner);
         haproxy = opened(HaproxyProcess.of(version)
@@ -170,8 +170,8 @@ class PassiveChecksTest {
                 .frontend("in", WEB)
                 .backend(WEB, "retries 0", "server 127.0.0.1:" + port + " 127.0.0.1:" + port)
                 .start());
-        RuntimeApplier applier =
-                opened(DrivenHaproxy.applier(haproxy.runtime(), event -> {}, ApplierListener.NONE, found -> 0));
+        HaproxyPlanApplier applier =
+                opened(DrivenHaproxy.applier(haproxy.runtime(), event -> {}, ReconcileMetricsListener.NONE, found -> 0));
         PassiveChecks watch = opened(new PassiveChecks(haproxy.runtime(), applier, suspected::put, event -> {}));
         applier.submit(Plans.service(WEB).ready("127.0.0.1", port).plan(1));
         applier.start();

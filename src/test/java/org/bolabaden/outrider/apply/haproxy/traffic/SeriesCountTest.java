@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.Plans;
-import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -26,9 +26,9 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
-import org.bolabaden.outrider.health.verdicts.OnDemandChecks;
-import org.bolabaden.outrider.health.verdicts.RelaxedIntervalPolicy;
-import org.bolabaden.outrider.plan.EffectiveBackends;
+import org.bolabaden.outrider.health.verdicts.BusyBackendChecks;
+import org.bolabaden.outrider.health.verdicts.ReducedCheckFrequencyPolicy;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanMetrics;
 import org.bolabaden.outrider.plan.ServerPlan;
@@ -79,15 +79,15 @@ class SeriesCountTest {
                 () -> 0.5,
                 change -> {},
                 new NobodyElsewhere(),
-                RelaxedIntervalPolicy.CLOSE,
-                OnDemandChecks.NONE);
+                ReducedCheckFrequencyPolicy.CLOSE,
+                BusyBackendChecks.NONE);
         board.replace(plan.services().values().stream()
                 .flatMap(service -> service.servers().stream().map(ServerPlan::backend))
                 .toList());
         HaproxyStats read = statistics(plan);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrometheusTextWriter exposition = new PrometheusTextWriter(out);
-        new PlanMetrics(() -> plan, board::snapshot, () -> EffectiveBackends.SILENT, InstantSource.system())
+        new PlanMetrics(() -> plan, board::snapshot, () -> BackendsReceivingTraffic.SILENT, InstantSource.system())
                 .write(exposition);
         new TrafficMetrics(() -> Optional.of(read), () -> plan, () -> 0).write(exposition);
         Optional<HaproxyRequestCounter.OfService> inHaproxy =
@@ -133,6 +133,6 @@ class SeriesCountTest {
         }
         WorkerInfo worker = WorkerInfo.parse("Name: HAProxy\nVersion: 2.6.12\nPid: 7\n");
         return new HaproxyStats(
-                new ActualState(worker, Map.of(), ofServers, ofBackends), new ServerMapping(backends, servers), 0);
+                new ActualState(worker, Map.of(), ofServers, ofBackends), new RegistryToHaproxyMapping(backends, servers), 0);
     }
 }

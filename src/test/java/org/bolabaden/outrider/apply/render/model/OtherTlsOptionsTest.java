@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.EntryPoints;
-import org.bolabaden.outrider.config.registry.routes.HopSecrets;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
+import org.bolabaden.outrider.config.registry.routes.TrustedForwardingSecrets;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
@@ -35,8 +35,8 @@ class OtherTlsOptionsTest {
                             Optional.of("modern@file"))),
                     List.of(),
                     "",
-                    EntryPoints.UNKNOWN,
-                    HopSecrets.NONE),
+                    TraefikEntryPointNames.UNKNOWN,
+                    TrustedForwardingSecrets.NONE),
             PlannedRouting.NONE);
     private static final NodeSettings.Traefik INHERITING = new NodeSettings.Traefik(
             Optional.of("websecure"),
@@ -70,18 +70,18 @@ class OtherTlsOptionsTest {
                 List.of(),
                 Set.of(),
                 Map.of(),
-                new HostRuleStyleSelector(List.of(secure), TraefikVersion.parse(release)));
+                new HostMatcherSyntaxSelector(List.of(secure), TraefikVersion.parse(release)));
     }
 
     private static HopModel.Refusal refusal(String release) {
-        return HopModelFactory.of(REFUSING, INHERITING, traefik(release, "default"))
+        return PeerHopModelFactory.of(REFUSING, INHERITING, traefik(release, "default"))
                 .closed()
                 .getFirst();
     }
 
     @Test
     void theCatchAllLeavesOutTheHostsForWhichTraefikWouldAnswer421() {
-        Rule except = Rule.asWritten(CatchAllHostScope.of(INHERITING, traefik("3.7.13", "default"), REFUSING)
+        Rule except = Rule.asWritten(CatchAllHostFilter.of(INHERITING, traefik("3.7.13", "default"), REFUSING)
                 .except());
 
         assertThat(List.of("panel.example.org", "shop.example.org")).allMatch(except::mayTake);
@@ -90,11 +90,11 @@ class OtherTlsOptionsTest {
 
     @Test
     void aCatchAllThatWouldInheritOtherOptionsIsWrittenOnlyForAnOlderTraefik() {
-        assertThat(CatchAllHostScope.of(INHERITING, traefik("3.7.13", "modern@file"), REFUSING)
+        assertThat(CatchAllHostFilter.of(INHERITING, traefik("3.7.13", "modern@file"), REFUSING)
                         .any())
                 .isFalse();
-        assertThat(CatchAllHostScope.of(INHERITING, traefik("3.7.1", "modern@file"), REFUSING))
-                .isEqualTo(new CatchAllHostScope(true, ""));
+        assertThat(CatchAllHostFilter.of(INHERITING, traefik("3.7.1", "modern@file"), REFUSING))
+                .isEqualTo(new CatchAllHostFilter(true, ""));
     }
 
     @Test

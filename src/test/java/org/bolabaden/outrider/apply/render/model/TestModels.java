@@ -101,8 +101,8 @@ public final class TestModels {
                         null,
                         "",
                         0,
-                        HostRuleStyle.BY_NAME,
-                        HostRuleStyle.BY_NAME),
+                        TlsHostMatcherSyntax.BY_NAME,
+                        TlsHostMatcherSyntax.BY_NAME),
                 SiteModel.PLAIN);
     }
 }

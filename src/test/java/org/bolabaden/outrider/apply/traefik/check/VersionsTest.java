@@ -24,7 +24,7 @@ class VersionsTest {
     private static List<String> problems(String version, String text, List<String> validate, String input) {
         Template template = new Template(input, Path.of("traefik", "out.yaml"), validate, List.of());
         return new DynamicConfigurationCheck(
-                        () -> new TraefikDialect(TraefikVersion.parse(version).orElseThrow(), false), Set::of)
+                        () -> new TraefikVersionAndSyntax(TraefikVersion.parse(version).orElseThrow(), false), Set::of)
                 .problems(List.of(new CandidateConfigFile(template, Path.of("traefik", ".x"), text)));
     }
 
@@ -71,7 +71,7 @@ class VersionsTest {
         Template template = new Template("my.tmpl", Path.of("traefik", "out.yaml"), List.of(), List.of());
         String text = BALANCER.formatted("strategy: leasttime");
 
-        assertThat(new DynamicConfigurationCheck(() -> TraefikDialect.USUAL, Set::of)
+        assertThat(new DynamicConfigurationCheck(() -> TraefikVersionAndSyntax.USUAL, Set::of)
                         .problems(List.of(new CandidateConfigFile(template, Path.of("traefik", ".x"), text))))
                 .isEmpty();
     }

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.distribution.replication.ListedFleet.Planted;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.ObservedNodeAddresses;
+import org.bolabaden.outrider.config.registry.LocallyKnownNodeAddresses;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.running.RegistryChangeGuard;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.running.RegistryReloadStage;
-import org.bolabaden.outrider.config.registry.running.SuspiciousChange;
+import org.bolabaden.outrider.config.registry.running.SuspiciousRegistryChange;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
@@ -32,7 +32,7 @@ import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.PeerAdmission;
 import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.health.drain.LocalDrains;
-import org.bolabaden.outrider.health.verdicts.BackendStatusSummary;
+import org.bolabaden.outrider.health.verdicts.AllBackendsHealthSummary;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.observe.Event;
@@ -177,7 +177,7 @@ final class ListedNode implements ReplicationPeers {
                         inForce(),
                         fleet.now(),
                         Optional.empty(),
-                        BackendStatusSummary.of(inForce(), Map.of()),
+                        AllBackendsHealthSummary.of(inForce(), Map.of()),
                         LocalDrains.NONE,
                         Map.of(),
                         peers)
@@ -200,8 +200,8 @@ final class ListedNode implements ReplicationPeers {
     }
 
     @Override
-    public ObservedNodeAddresses known() {
-        return earlier ? ObservedNodeAddresses.NONE : membership.known();
+    public LocallyKnownNodeAddresses known() {
+        return earlier ? LocallyKnownNodeAddresses.NONE : membership.known();
     }
 
     @Override
@@ -249,7 +249,7 @@ final class ListedNode implements ReplicationPeers {
     }
 
     Optional<String> held() {
-        return registry.heldChange().map(SuspiciousChange::why);
+        return registry.heldChange().map(SuspiciousRegistryChange::why);
     }
 
     Optional<String> fault() {

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.EntryPoints;
-import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
+import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
@@ -55,7 +55,7 @@ public final class Offers {
                 new HostNameOrWildcard(host),
                 !rule.contains("Path"),
                 Optional.of("/"),
-                GuardMiddlewareKind.NONE,
+                InterceptingMiddlewareKind.NONE,
                 false,
                 false,
                 Map.of(
@@ -148,7 +148,7 @@ public final class Offers {
         return new NodeRouteAdvertisement(
                 URI.create("https://" + address + ":443"),
                 Optional.of(URI.create("http://" + address)),
-                new EntryPoints(Optional.of("websecure"), Optional.of("web"), true, false),
+                new TraefikEntryPointNames(Optional.of("websecure"), Optional.of("web"), true, false),
                 List.of(routes),
                 List.of(),
                 List.of(),

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.traefik.AuxiliaryRouterFile;
+import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
 import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
@@ -37,7 +37,7 @@ class ClientIpForwardingProbeTest {
             NodeSettings.Template template = new NodeSettings.Template(
                     "builtin:traefik-http", traefik.provided().resolve("outrider.yaml"), List.of(), List.of());
             StartedFiles.WRITER.keep(
-                    AuxiliaryRouterFile.rendered(List.of(template)),
+                    OutriderOwnedRouterFile.rendered(List.of(template)),
                     new NodeConnectivityTestRouters(List.of(routersAt), List.of(nodeAddress), Optional.empty()));
             traefik.write("later.yaml", "http: {routers: {later: {rule: 'Path(`/`)', service: noop@internal}}}");
             traefik.awaitRouter("later");

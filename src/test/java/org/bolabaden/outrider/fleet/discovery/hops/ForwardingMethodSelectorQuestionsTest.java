@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
@@ -43,7 +43,7 @@ class ForwardingMethodSelectorQuestionsTest {
         return new NodeRouteAdvertisement(
                 URI.create("https://" + address),
                 plain.map(_ -> URI.create("http://" + address)),
-                new EntryPoints(Optional.of("websecure"), plain, true, redirects),
+                new TraefikEntryPointNames(Optional.of("websecure"), plain, true, redirects),
                 List.of(),
                 List.of(),
                 List.of(),

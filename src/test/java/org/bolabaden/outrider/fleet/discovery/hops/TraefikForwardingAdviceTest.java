@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
-import org.bolabaden.outrider.fleet.discovery.localroutes.MultiHopTraefikSettings;
+import org.bolabaden.outrider.fleet.discovery.localroutes.ForwardingSensitiveTraefikSettings;
 import org.bolabaden.outrider.fleet.discovery.localroutes.TraefikForwardingSettingsReader;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.TraefikApiListReader;
@@ -54,8 +54,8 @@ class TraefikForwardingAdviceTest {
                     List.of(),
                     List.of(),
                     "");
-            MultiHopTraefikSettings settings = MultiHopTraefikSettings.read(
-                    config, new EntryPoints(Optional.empty(), Optional.of("web"), false, false));
+            ForwardingSensitiveTraefikSettings settings = ForwardingSensitiveTraefikSettings.read(
+                    config, new TraefikEntryPointNames(Optional.empty(), Optional.of("web"), false, false));
             return new TraefikForwardingAdvice(settings, api.usesTlsChallenge(), hasResolver)
                     .lines(
                             Offers.choices(

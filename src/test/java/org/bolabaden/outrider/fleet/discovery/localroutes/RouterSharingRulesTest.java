@@ -16,7 +16,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
@@ -90,7 +90,7 @@ class RouterSharingRulesTest {
         "bouncer@docker login@docker, LOGIN",
         "squeeze@docker, NONE"
     })
-    void onlyALoginIsCalledOneAndPeersHearWhichItIs(String middlewares, GuardMiddlewareKind guard) {
+    void onlyALoginIsCalledOneAndPeersHearWhichItIs(String middlewares, InterceptingMiddlewareKind guard) {
         AdvertisedRoute route = judge(router("Host(`shop.example.org`)", "websecure", middlewares.split(" ")))
                 .offered()
                 .getFirst();
@@ -101,7 +101,7 @@ class RouterSharingRulesTest {
         assertThat(RouteJson.read(told).map(AdvertisedRoute::guard)).contains(guard);
         assertThat(told.path("login").asBoolean())
                 .as("for earlier releases")
-                .isEqualTo(guard != GuardMiddlewareKind.NONE);
+                .isEqualTo(guard != InterceptingMiddlewareKind.NONE);
     }
 
     @Test

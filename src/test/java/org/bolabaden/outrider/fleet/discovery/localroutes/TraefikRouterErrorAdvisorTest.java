@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -21,7 +21,7 @@ class TraefikRouterErrorAdvisorTest {
                 routers,
                 "[{name: app@docker, loadBalancer: {servers: [{url: 'http://app:8080'}]}}]",
                 "[{name: login@file, basicAuth: {}}]");
-        EntryPoints visitors = new EntryPoints(Optional.of("websecure"), Optional.of("web"), true, true);
+        TraefikEntryPointNames visitors = new TraefikEntryPointNames(Optional.of("websecure"), Optional.of("web"), true, true);
         Map<String, List<String>> labelled = Map.of("traefik.http.services.store.", List.of("shop", "till"));
         return new TraefikRouterErrorAdvisor(
                         new NodeName("node1"), traefik, visitors, prefix -> labelled.getOrDefault(prefix, List.of()))

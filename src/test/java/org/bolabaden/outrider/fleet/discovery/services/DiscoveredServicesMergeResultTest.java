@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.routes.HopHeaders;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
@@ -113,7 +113,7 @@ class DiscoveredServicesMergeResultTest {
         assertThat(shop.backends()).singleElement().satisfies(backend -> {
             Check.Http check = (Check.Http) backend.check();
             assertThat(check.request().path()).isEqualTo("/healthz");
-            assertThat(check.request().headers()).containsEntry(HopHeaders.HEADER, HopHeaders.LAST);
+            assertThat(check.request().headers()).containsEntry(NodeForwardingHeaders.HEADER, NodeForwardingHeaders.LAST);
             assertThat(check.expect().status()).isEqualTo(HttpStatusRanges.DEFAULT);
             assertThat(check.schedule().interval()).hasSeconds(5);
         });

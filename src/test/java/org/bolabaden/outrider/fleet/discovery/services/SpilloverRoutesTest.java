@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -65,7 +65,7 @@ class SpilloverRoutesTest {
         return !forwarding(own, twin).waysBack().isEmpty();
     }
 
-    private static AdvertisedRoute with(GuardMiddlewareKind guard, boolean sticky) {
+    private static AdvertisedRoute with(InterceptingMiddlewareKind guard, boolean sticky) {
         return new AdvertisedRoute(
                 ROUTE.router(),
                 ROUTE.service(),
@@ -102,16 +102,16 @@ class SpilloverRoutesTest {
     void copiesThatTakeTurnsOrKeepSessionsNeverShare() throws Exception {
         assertThat(shares(ROUTE, ROUTE.with(ReplicaMode.ONE_AT_A_TIME))).isFalse();
         assertThat(shares(ROUTE.with(ReplicaMode.SINGLE), ROUTE)).isFalse();
-        assertThat(shares(ROUTE, with(GuardMiddlewareKind.NONE, true))).isFalse();
+        assertThat(shares(ROUTE, with(InterceptingMiddlewareKind.NONE, true))).isFalse();
     }
 
     @Test
     void noGuardBecomesEasier() throws Exception {
-        AdvertisedRoute login = with(GuardMiddlewareKind.LOGIN, false);
+        AdvertisedRoute login = with(InterceptingMiddlewareKind.LOGIN, false);
 
         assertThat(shares(login, login)).isTrue();
         assertThat(shares(login, ROUTE)).isFalse();
-        assertThat(shares(login, with(GuardMiddlewareKind.OTHER, false))).isFalse();
+        assertThat(shares(login, with(InterceptingMiddlewareKind.OTHER, false))).isFalse();
         remembers = true;
         assertThat(shares(ROUTE, ROUTE)).isFalse();
     }

@@ -56,7 +56,7 @@ class RuleTest {
             Host(`app.example.org`) && (                                   ; SOME
             Host(`other.example.org`) && (                                 ; NOTHING
             """)
-    void tellsWhatARuleTakesOfAHost(String rule, RuleCoverage expected) {
+    void tellsWhatARuleTakesOfAHost(String rule, RuleHostCoverage expected) {
         assertThat(Rule.readOrGuess(rule).reach("app.example.org")).isEqualTo(expected);
     }
 
@@ -132,7 +132,7 @@ class RuleTest {
 
         assertThat(rule.hosts()).containsExactly("b.org");
         assertThat(rule.takesUnnamedHosts()).isTrue();
-        assertThat(rule.reachOfAnyHost()).isEqualTo(RuleCoverage.NOTHING);
+        assertThat(rule.reachOfAnyHost()).isEqualTo(RuleHostCoverage.NOTHING);
         assertThat(Rule.asWritten("Host(`b.org`) && !Path(`/`)").takesUnnamedHosts())
                 .isFalse();
     }

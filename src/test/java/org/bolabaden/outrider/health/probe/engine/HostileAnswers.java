@@ -27,7 +27,7 @@ import org.bolabaden.outrider.health.probe.DefaultGatewayReader;
 import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
 import org.bolabaden.outrider.health.probe.protocols.DnsProber;
-import org.bolabaden.outrider.health.probe.protocols.NextStep;
+import org.bolabaden.outrider.health.probe.protocols.NextProberAction;
 import org.bolabaden.outrider.health.probe.protocols.Prober;
 import org.bolabaden.outrider.support.process.ProcessRunner;
 import org.bolabaden.outrider.support.tls.PemFiles;
@@ -110,35 +110,35 @@ public final class HostileAnswers {
             throw new IllegalStateException("it is sent from place to place without end");
         }
         Prober conversation = source.begin();
-        NextStep turn = conversation.connected(Instant.EPOCH, ProbeResultDetails.NOTHING);
-        if (turn instanceof NextStep.Prepare prepare) {
+        NextProberAction turn = conversation.connected(Instant.EPOCH, ProbeResultDetails.NOTHING);
+        if (turn instanceof NextProberAction.Prepare prepare) {
             prepare.work().run();
             turn = conversation.connected(Instant.EPOCH, ProbeResultDetails.NOTHING);
         }
-        byte[] answer = turn instanceof NextStep.Say said ? numbered(source, said, input) : input;
+        byte[] answer = turn instanceof NextProberAction.Say said ? numbered(source, said, input) : input;
         for (ByteBuffer piece : Fragments.of(answer)) {
             turn = conversation.received(piece);
-            if (!(turn instanceof NextStep.Listen || turn instanceof NextStep.Say)) {
+            if (!(turn instanceof NextProberAction.Listen || turn instanceof NextProberAction.Say)) {
                 break;
             }
         }
-        if (turn instanceof NextStep.Listen || turn instanceof NextStep.Say) {
+        if (turn instanceof NextProberAction.Listen || turn instanceof NextProberAction.Say) {
             turn = conversation.endOfStream();
         }
         conversation.status();
         return switch (turn) {
-            case NextStep.Passed passed -> Reading.taken();
-            case NextStep.Failed failed ->
+            case NextProberAction.Passed passed -> Reading.taken();
+            case NextProberAction.Failed failed ->
                 Reading.refused(List.of(failed.reason().toString()));
-            case NextStep.Reconnect again -> talk(again.next(), input, connections + 1);
-            case NextStep.Listen listen -> Reading.of(false);
-            case NextStep.Say say -> Reading.of(false);
-            case NextStep.Prepare prepare -> throw new IllegalStateException("prepared twice");
+            case NextProberAction.Reconnect again -> talk(again.next(), input, connections + 1);
+            case NextProberAction.Listen listen -> Reading.of(false);
+            case NextProberAction.Say say -> Reading.of(false);
+            case NextProberAction.Prepare prepare -> throw new IllegalStateException("prepared twice");
         };
     }
 
     /** With the number of the question, which no foreign answer would guess, in most answers. */
-    private static byte[] numbered(Prober.Source source, NextStep.Say said, byte[] input) {
+    private static byte[] numbered(Prober.Source source, NextProberAction.Say said, byte[] input) {
         if (!(source instanceof DnsProber.Source) || input.length < 4 || Arrays.hashCode(input) % 8 == 0) {
             return input;
         }

@@ -48,7 +48,7 @@ class Http2ProberTest {
         Check.Grpc check = new Check.Grpc(common, "a", Optional.empty(), Optional.empty());
         Prober begun =
                 GrpcProber.Source.of(check, "app", false, "outrider/test").begin();
-        assertThat(begun.connected(Instant.EPOCH, ProbeResultDetails.NOTHING)).isInstanceOf(NextStep.Say.class);
+        assertThat(begun.connected(Instant.EPOCH, ProbeResultDetails.NOTHING)).isInstanceOf(NextProberAction.Say.class);
         return begun;
     }
 
@@ -101,21 +101,21 @@ class Http2ProberTest {
         return together(frame(SETTINGS, 0, 0), answer(), frame(DATA, 0, STREAM, SERVING), trailers("0"));
     }
 
-    private NextStep hear(byte[]... parts) {
+    private NextProberAction hear(byte[]... parts) {
         return conversation.received(ByteBuffer.wrap(together(parts)));
     }
 
-    private static String reason(NextStep turn) {
+    private static String reason(NextProberAction turn) {
         return switch (turn) {
-            case NextStep.Failed failed -> failed.reason().toString();
-            case NextStep.Passed passed -> "passed";
+            case NextProberAction.Failed failed -> failed.reason().toString();
+            case NextProberAction.Passed passed -> "passed";
             default -> "undecided";
         };
     }
 
     /** Hears the same again and again, until it is enough. */
-    private NextStep flood(byte[] part) {
-        NextStep turn = hear(frame(SETTINGS, 0, 0));
+    private NextProberAction flood(byte[] part) {
+        NextProberAction turn = hear(frame(SETTINGS, 0, 0));
         for (int heard = 0; heard <= Http2Prober.MAX_BYTES && reason(turn).equals("undecided"); ) {
             turn = hear(part);
             heard += part.length;
@@ -127,12 +127,12 @@ class Http2ProberTest {
     void theAnswerIsUnderstoodInPiecesOfAnySize(@ForAll @IntRange(min = 1, max = 40) int size) {
         Prober piecemeal = conversation();
         byte[] all = good();
-        NextStep turn = NextStep.LISTEN;
+        NextProberAction turn = NextProberAction.LISTEN;
         for (int from = 0; from < all.length; from += size) {
             assertThat(reason(turn)).isEqualTo("undecided");
             turn = piecemeal.received(ByteBuffer.wrap(all, from, Math.min(size, all.length - from)));
         }
-        assertThat(turn).isEqualTo(NextStep.PASSED);
+        assertThat(turn).isEqualTo(NextProberAction.PASSED);
     }
 
     @Property(tries = 300)
@@ -153,13 +153,13 @@ class Http2ProberTest {
     void fieldsThatWeDoNotKnowAreSkipped() {
         byte[] message = {0, 0, 0, 0, 13, 0x12, 2, 'h', 'i', 0x1d, 1, 2, 3, 4, 0x20, (byte) 0x96, 1, 8, 1};
         message[4] = (byte) (message.length - 5);
-        assertThat(GrpcProber.health(ByteBuffer.wrap(message))).isEqualTo(NextStep.PASSED);
+        assertThat(GrpcProber.health(ByteBuffer.wrap(message))).isEqualTo(NextProberAction.PASSED);
     }
 
     @Test
     void settingsAndPingsAreAnswered() {
-        NextStep turn = hear(frame(SETTINGS, 0, 0), frame(PING, 0, 0, "12345678".getBytes(StandardCharsets.US_ASCII)));
-        assertThat(turn).isInstanceOfSatisfying(NextStep.Say.class, say -> {
+        NextProberAction turn = hear(frame(SETTINGS, 0, 0), frame(PING, 0, 0, "12345678".getBytes(StandardCharsets.US_ASCII)));
+        assertThat(turn).isInstanceOfSatisfying(NextProberAction.Say.class, say -> {
             ByteBuffer said = ByteBuffer.allocate(say.length());
             say.writeTo(said);
             assertThat(said.array())
@@ -171,9 +171,9 @@ class Http2ProberTest {
     @Test
     void interimAnswersAreSkipped() {
         assertThat(hear(frame(SETTINGS, 0, 0), frame(HEADERS, END_HEADERS, STREAM, block(":status", "103"))))
-                .isInstanceOf(NextStep.Say.class);
+                .isInstanceOf(NextProberAction.Say.class);
         assertThat(hear(answer(), frame(DATA, 0, STREAM, SERVING), trailers("0")))
-                .isEqualTo(NextStep.PASSED);
+                .isEqualTo(NextProberAction.PASSED);
     }
 
     @Test
@@ -244,7 +244,7 @@ class Http2ProberTest {
 
     @Test
     void headersWithoutEndEnd() {
-        NextStep turn = hear(frame(SETTINGS, 0, 0), frame(HEADERS, 0, STREAM, block(":status", "200")));
+        NextProberAction turn = hear(frame(SETTINGS, 0, 0), frame(HEADERS, 0, STREAM, block(":status", "200")));
         byte[] more = frame(CONTINUATION, 0, STREAM, block("a", "b".repeat(1_000)));
         int heard = 0;
         while (reason(turn).equals("undecided")) {
@@ -292,7 +292,7 @@ class Http2ProberTest {
     void aMessageThatIsCompressedCutOrTooLongFails() {
         for (byte[] message :
                 new byte[][] {{1, 0, 0, 0, 2, 8, 1}, {0, 0, 0, 0, 2, 8}, {0, 0, 0, 0, 1, 8, 1}, {0, 0}, {}}) {
-            NextStep turn = conversation()
+            NextProberAction turn = conversation()
                     .received(ByteBuffer.wrap(
                             together(frame(SETTINGS, 0, 0), answer(), frame(DATA, 0, STREAM, message), trailers("0"))));
             assertThat(reason(turn)).isEqualTo("protocol");

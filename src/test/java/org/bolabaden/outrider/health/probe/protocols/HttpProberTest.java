@@ -24,7 +24,7 @@ class HttpProberTest {
 
     @Test
     void aCompleteHeaderBlockIsEnoughWhenNoBodyIsExpected() {
-        assertThat(verdict(OK + "Content-Length: 5\r\n\r\n", null)).isEqualTo(NextStep.PASSED);
+        assertThat(verdict(OK + "Content-Length: 5\r\n\r\n", null)).isEqualTo(NextProberAction.PASSED);
     }
 
     @Test
@@ -38,7 +38,7 @@ class HttpProberTest {
     void anUnexpectedStatusIsKnownWithoutTheBody() {
         Prober parser = parser("ok", false);
         assertThat(parser.received(bytes("HTTP/1.0 503\r\nA: b\r\n\r\n")))
-                .isEqualTo(new NextStep.Failed(Kind.STATUS, "503"));
+                .isEqualTo(new NextProberAction.Failed(Kind.STATUS, "503"));
         assertThat(parser.status()).isEqualTo(503);
     }
 
@@ -46,8 +46,8 @@ class HttpProberTest {
     void interimAnswersAreSkipped() {
         Prober parser = parser(null, false);
         String interim = "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 103 Early Hints\r\nLink: </a>\r\n\r\n";
-        assertThat(parser.received(bytes(interim))).isEqualTo(NextStep.LISTEN);
-        assertThat(parser.received(bytes(OK + "\r\n"))).isEqualTo(NextStep.PASSED);
+        assertThat(parser.received(bytes(interim))).isEqualTo(NextProberAction.LISTEN);
+        assertThat(parser.received(bytes(OK + "\r\n"))).isEqualTo(NextProberAction.PASSED);
         assertThat(parser.status()).isEqualTo(200);
     }
 
@@ -55,18 +55,18 @@ class HttpProberTest {
     void aStatusMayHaveAnyDigits() {
         Prober parser = parser(null, false);
 
-        assertThat(parser.received(bytes("HTTP/1.9 290 Odd\r\n\r\n"))).isEqualTo(NextStep.PASSED);
+        assertThat(parser.received(bytes("HTTP/1.9 290 Odd\r\n\r\n"))).isEqualTo(NextProberAction.PASSED);
         assertThat(parser.status()).isEqualTo(290);
     }
 
     @Test
     void switchingProtocolsIsAFinalAnswer() {
-        assertThat(verdict("HTTP/1.1 101 Switching\r\n\r\n", null)).isEqualTo(new NextStep.Failed(Kind.STATUS, "101"));
+        assertThat(verdict("HTTP/1.1 101 Switching\r\n\r\n", null)).isEqualTo(new NextProberAction.Failed(Kind.STATUS, "101"));
     }
 
     @Test
     void bareLineFeedsAndContinuedLinesAreUnderstood() {
-        assertThat(verdict("HTTP/1.1 204\nA: b\n c\n\n", null)).isEqualTo(NextStep.PASSED);
+        assertThat(verdict("HTTP/1.1 204\nA: b\n c\n\n", null)).isEqualTo(NextProberAction.PASSED);
     }
 
     @ParameterizedTest
@@ -108,7 +108,7 @@ class HttpProberTest {
     @Test
     void headersBeyondTheLimitAreMalformed() {
         String line = "A: " + "b".repeat(997) + "\r\n";
-        assertThat(verdict(OK + line.repeat(60) + "\r\n", null)).isEqualTo(NextStep.PASSED);
+        assertThat(verdict(OK + line.repeat(60) + "\r\n", null)).isEqualTo(NextProberAction.PASSED);
         assertThat(verdict(OK + line.repeat(80) + "\r\n", null)).isEqualTo(HttpProber.MALFORMED);
         assertThat(verdict("HTTP/1.1 100 Continue\r\n\r\n".repeat(5_000), null)).isEqualTo(HttpProber.MALFORMED);
     }
@@ -122,7 +122,7 @@ class HttpProberTest {
                 "Server: x\r\n\r\nis ok now"
             })
     void theTextIsFoundInAnyFraming(String answer) {
-        assertThat(verdict(OK + answer, "ok")).isEqualTo(NextStep.PASSED);
+        assertThat(verdict(OK + answer, "ok")).isEqualTo(NextProberAction.PASSED);
         assertThat(verdict(OK + answer, "okay")).isEqualTo(BodyReader.MISMATCH);
     }
 
@@ -141,7 +141,7 @@ class HttpProberTest {
     @Test
     void onlyTheFirst64KibOfTheBodyAreSearched() {
         String filler = "x".repeat(BodyReader.MAX_BODY_BYTES - 2);
-        assertThat(verdict(OK + "\r\n" + filler + "ok", "ok")).isEqualTo(NextStep.PASSED);
+        assertThat(verdict(OK + "\r\n" + filler + "ok", "ok")).isEqualTo(NextProberAction.PASSED);
         assertThat(verdict(OK + "\r\n" + filler + "xok", "ok")).isEqualTo(BodyReader.MISMATCH);
     }
 
@@ -157,20 +157,20 @@ class HttpProberTest {
             @ForAll("answers") String answer, @ForAll("texts") String text, @ForAll List<Byte> cuts) {
         byte[] all = answer.getBytes(StandardCharsets.UTF_8);
         Prober parser = parser(text, false);
-        NextStep progress = NextStep.LISTEN;
+        NextProberAction progress = NextProberAction.LISTEN;
         int position = 0;
-        for (int i = 0; progress == NextStep.LISTEN && position < all.length; i++) {
+        for (int i = 0; progress == NextProberAction.LISTEN && position < all.length; i++) {
             int length = i < cuts.size() ? Math.min(cuts.get(i) & 0x1f, all.length - position) : all.length - position;
             progress = parser.received(ByteBuffer.wrap(all, position, length));
             position += length;
         }
-        NextStep last = progress == NextStep.LISTEN ? parser.endOfStream() : progress;
+        NextProberAction last = progress == NextProberAction.LISTEN ? parser.endOfStream() : progress;
         assertThat(last).isEqualTo(verdict(answer, text));
     }
 
     @Property(tries = 300)
     void theTextIsFoundExactlyWhenTheBodyContainsIt(@ForAll("abBodies") String body, @ForAll("abTexts") String text) {
-        NextStep expected = body.contains(text) ? NextStep.PASSED : BodyReader.MISMATCH;
+        NextProberAction expected = body.contains(text) ? NextProberAction.PASSED : BodyReader.MISMATCH;
         assertThat(verdict(OK + "\r\n" + body, text)).isEqualTo(expected);
     }
 
@@ -180,9 +180,9 @@ class HttpProberTest {
         if (asAnswer) {
             parser.received(bytes(OK));
         }
-        NextStep progress = parser.received(ByteBuffer.wrap(garbage));
-        assertThat(progress == NextStep.LISTEN ? parser.endOfStream() : progress)
-                .isNotEqualTo(NextStep.LISTEN);
+        NextProberAction progress = parser.received(ByteBuffer.wrap(garbage));
+        assertThat(progress == NextProberAction.LISTEN ? parser.endOfStream() : progress)
+                .isNotEqualTo(NextProberAction.LISTEN);
     }
 
     @Provide
@@ -211,10 +211,10 @@ class HttpProberTest {
         return Arbitraries.strings().withChars('a', 'b').ofMinLength(1).ofMaxLength(6);
     }
 
-    private static NextStep verdict(String answer, String text) {
+    private static NextProberAction verdict(String answer, String text) {
         Prober parser = parser(text, false);
-        NextStep progress = parser.received(bytes(answer));
-        return progress == NextStep.LISTEN ? parser.endOfStream() : progress;
+        NextProberAction progress = parser.received(bytes(answer));
+        return progress == NextProberAction.LISTEN ? parser.endOfStream() : progress;
     }
 
     private static Prober parser(String text, boolean head) {

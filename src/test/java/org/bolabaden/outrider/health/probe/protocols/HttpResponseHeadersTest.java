@@ -33,8 +33,8 @@ class HttpResponseHeadersTest {
         return HttpProber.Source.of(request, expected, "http", "web", "test").begin();
     }
 
-    private static NextStep failed(Kind kind, String detail) {
-        return new NextStep.Failed(kind, detail);
+    private static NextProberAction failed(Kind kind, String detail) {
+        return new NextProberAction.Failed(kind, detail);
     }
 
     private static Check.Http.Expectation expecting(
@@ -54,16 +54,16 @@ class HttpResponseHeadersTest {
                 expecting(Optional.empty(), Map.of(), Map.of(header, ExpectedHeaderValue.parse(value))), REQUEST);
     }
 
-    private static NextStep body(String answer) {
+    private static NextProberAction body(String answer) {
         Prober parser = awaiting(expecting(Optional.of("ok"), Map.of(), Map.of()), REQUEST);
-        NextStep progress = parser.received(bytes(OK + answer));
-        return progress == NextStep.LISTEN ? parser.endOfStream() : progress;
+        NextProberAction progress = parser.received(bytes(OK + answer));
+        return progress == NextProberAction.LISTEN ? parser.endOfStream() : progress;
     }
 
     @Test
     void anExpectedHeaderIsFoundWhateverTheCaseOfItsNameAndOneThatIsNotIsNamed() {
         Prober found = expecting("X-Ready", "yes");
-        assertThat(found.received(bytes(OK + "A: b\r\nx-READY:  yes \r\n\r\n"))).isEqualTo(NextStep.PASSED);
+        assertThat(found.received(bytes(OK + "A: b\r\nx-READY:  yes \r\n\r\n"))).isEqualTo(NextProberAction.PASSED);
 
         Prober other = expecting("X-Ready", "yes");
         assertThat(other.received(bytes(OK + "X-Ready: Yes\r\n\r\n")))
@@ -78,7 +78,7 @@ class HttpResponseHeadersTest {
         String others = "X-Ready: no\r\n";
 
         assertThat(expecting("X-Ready", "yes").received(bytes(OK + others.repeat(15) + "X-Ready: yes\r\n\r\n")))
-                .isEqualTo(NextStep.PASSED);
+                .isEqualTo(NextProberAction.PASSED);
         assertThat(expecting("X-Ready", "yes").received(bytes(OK + others.repeat(16) + "X-Ready: yes\r\n\r\n")))
                 .isEqualTo(failed(Kind.HEADER_MISMATCH, "x-ready"));
     }
@@ -88,7 +88,7 @@ class HttpResponseHeadersTest {
         String value = "v".repeat(HeaderScanner.EXPECTED_LINE - "X-Ready:".length());
 
         assertThat(expecting("X-Ready", value).received(bytes(OK + "X-Ready:" + value + "\r\n\r\n")))
-                .isEqualTo(NextStep.PASSED);
+                .isEqualTo(NextProberAction.PASSED);
     }
 
     @Test
@@ -100,7 +100,7 @@ class HttpResponseHeadersTest {
         assertThat(identified("X-Service", "web").received(bytes("HTTP/1.1 503 No\r\nX-Service: web\r\n\r\n")))
                 .isEqualTo(failed(Kind.STATUS, "503"));
         assertThat(identified("X-Service", "web").received(bytes(OK + "X-Service: web\r\n\r\n")))
-                .isEqualTo(NextStep.PASSED);
+                .isEqualTo(NextProberAction.PASSED);
     }
 
     private static Prober following() {
@@ -110,12 +110,12 @@ class HttpResponseHeadersTest {
     @ParameterizedTest
     @ValueSource(ints = {301, 302, 303, 307, 308})
     void aRedirectSaysWhereTheAnswerIs(int status) {
-        NextStep next = following()
+        NextProberAction next = following()
                 .received(bytes("HTTP/1.1 " + status + " Elsewhere\r\nLocation: /there\r\nLocation: /no\r\n\r\n"));
 
-        Prober there = ((NextStep.Reconnect) next).next().begin();
+        Prober there = ((NextProberAction.Reconnect) next).next().begin();
         ByteBuffer asked = ByteBuffer.allocate(1_000);
-        ((NextStep.Say) there.connected(Instant.EPOCH, ProbeResultDetails.NOTHING)).writeTo(asked);
+        ((NextProberAction.Say) there.connected(Instant.EPOCH, ProbeResultDetails.NOTHING)).writeTo(asked);
         assertThat(new String(asked.array(), StandardCharsets.US_ASCII)).startsWith("GET /there HTTP/1.1");
     }
 
@@ -124,7 +124,7 @@ class HttpResponseHeadersTest {
         assertThat(following().received(bytes("HTTP/1.1 302 Found\r\n\r\n"))).isEqualTo(failed(Kind.STATUS, "302"));
         assertThat(following().received(bytes("HTTP/1.1 304 Same\r\nLocation: /there\r\n\r\n")))
                 .isEqualTo(failed(Kind.STATUS, "304"));
-        assertThat(following().received(bytes(OK + "Location: /there\r\n\r\n"))).isEqualTo(NextStep.PASSED);
+        assertThat(following().received(bytes(OK + "Location: /there\r\n\r\n"))).isEqualTo(NextProberAction.PASSED);
         assertThat(expecting("Location", "/there").received(bytes("HTTP/1.1 302 Found\r\nLocation: /there\r\n\r\n")))
                 .as("redirects are not followed")
                 .isEqualTo(failed(Kind.STATUS, "302"));
@@ -135,7 +135,7 @@ class HttpResponseHeadersTest {
         assertThat(body("Content-Encoding: gzip\r\n\r\nok")).isEqualTo(HttpProber.COMPRESSED);
         assertThat(body("Content-Encoding: gzip\r\nContent-Encoding: identity\r\n\r\nok"))
                 .isEqualTo(HttpProber.COMPRESSED);
-        assertThat(body("Content-Encoding: Identity\r\n\r\nok")).isEqualTo(NextStep.PASSED);
+        assertThat(body("Content-Encoding: Identity\r\n\r\nok")).isEqualTo(NextProberAction.PASSED);
     }
 
     @Test
@@ -146,9 +146,9 @@ class HttpResponseHeadersTest {
 
     @Test
     void aLengthMayHaveEighteenDigits() {
-        assertThat(body("Content-Length: " + "1".repeat(18) + "\r\n\r\nok")).isEqualTo(NextStep.PASSED);
+        assertThat(body("Content-Length: " + "1".repeat(18) + "\r\n\r\nok")).isEqualTo(NextProberAction.PASSED);
         assertThat(body("Content-Length: " + "1".repeat(19) + "\r\n\r\nok")).isEqualTo(HttpProber.MALFORMED);
-        assertThat(body("Content-Length: 1023456789\r\n\r\nok")).isEqualTo(NextStep.PASSED);
+        assertThat(body("Content-Length: 1023456789\r\n\r\nok")).isEqualTo(NextProberAction.PASSED);
         assertThat(body("Content-Length:\r\n\r\nok")).isEqualTo(HttpProber.MALFORMED);
     }
 
@@ -156,18 +156,18 @@ class HttpResponseHeadersTest {
     void aLineThatTellsTheFramingIsMalformedWhenItIsTooLongToBeRead() {
         String padding = " ".repeat(128 - "Content-Length:2".length());
 
-        assertThat(body("Content-Length:" + padding + "2\r\n\r\nok")).isEqualTo(NextStep.PASSED);
+        assertThat(body("Content-Length:" + padding + "2\r\n\r\nok")).isEqualTo(NextProberAction.PASSED);
         assertThat(body("Content-Length:" + padding + "2 \r\n\r\nok")).isEqualTo(HttpProber.MALFORMED);
         assertThat(body("A: " + "b".repeat(1_000) + "\r\n\r\nok"))
                 .as("others may be")
-                .isEqualTo(NextStep.PASSED);
+                .isEqualTo(NextProberAction.PASSED);
     }
 
     @Test
     void aChunkMayBeAnnouncedWithAsMuchAsFitsAnInt() {
         String chunked = "Transfer-Encoding: chunked\r\n\r\n";
 
-        assertThat(body(chunked + "7fffffff\r\nok")).isEqualTo(NextStep.PASSED);
+        assertThat(body(chunked + "7fffffff\r\nok")).isEqualTo(NextProberAction.PASSED);
         assertThat(body(chunked + "80000000\r\nok")).isEqualTo(HttpProber.MALFORMED);
     }
 
@@ -176,11 +176,11 @@ class HttpResponseHeadersTest {
         String chunked = "Transfer-Encoding: chunked\r\n\r\n";
         String extension = "x".repeat(1_024 - "2;\r\n".length());
 
-        assertThat(body(chunked + "2;" + extension + "\r\nok")).isEqualTo(NextStep.PASSED);
+        assertThat(body(chunked + "2;" + extension + "\r\nok")).isEqualTo(NextProberAction.PASSED);
         assertThat(body(chunked + "2;" + extension + "x\r\nok")).isEqualTo(HttpProber.MALFORMED);
         assertThat(body(chunked + ("2;" + extension + "\r\nno\r\n").repeat(2) + "2\r\nok"))
                 .as("each line for itself")
-                .isEqualTo(NextStep.PASSED);
+                .isEqualTo(NextProberAction.PASSED);
     }
 
     @Test

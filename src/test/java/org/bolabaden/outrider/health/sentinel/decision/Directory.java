@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
-import org.bolabaden.outrider.health.sentinel.replies.MasterView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /** Where sentinels are reached, and what they answer there: the truth, or what a liar makes of it. */
 final class Directory {
     /** What is answered to who connects. */
-    record Answer(SentinelId id, MasterView view, Map<SentinelId, Endpoint> others) {}
+    record Answer(SentinelId id, SentinelMasterReply view, Map<SentinelId, Endpoint> others) {}
 
     private static final int PORT = 26379;
     private static final int INVENTED = 32;
@@ -83,18 +83,18 @@ final class Directory {
     }
 
     private Answer truth(SimulatedSentinel sentinel) {
-        Set<MasterView.Flag> flags = java.util.EnumSet.noneOf(MasterView.Flag.class);
+        Set<SentinelMasterReply.Flag> flags = java.util.EnumSet.noneOf(SentinelMasterReply.Flag.class);
         if (sentinel.down()) {
-            flags.add(MasterView.Flag.SUBJECTIVELY_DOWN);
+            flags.add(SentinelMasterReply.Flag.SUBJECTIVELY_DOWN);
         }
         if (sentinel.objectivelyDown()) {
-            flags.add(MasterView.Flag.OBJECTIVELY_DOWN);
+            flags.add(SentinelMasterReply.Flag.OBJECTIVELY_DOWN);
         }
         if (sentinel.failingOver()) {
-            flags.add(MasterView.Flag.FAILOVER_IN_PROGRESS);
+            flags.add(SentinelMasterReply.Flag.FAILOVER_IN_PROGRESS);
         }
         // SENTINEL MASTER gives the old address until the leader is done, at the new epoch already.
-        MasterView view = new MasterView(World.redisAt(sentinel.master()), new Epoch(sentinel.configEpoch()), flags);
+        SentinelMasterReply view = new SentinelMasterReply(World.redisAt(sentinel.master()), new Epoch(sentinel.configEpoch()), flags);
         return new Answer(World.id(sentinel.id), view, others(sentinel.id));
     }
 
@@ -115,9 +115,9 @@ final class Directory {
                 others.put(id, place);
             }
         });
-        Set<MasterView.Flag> flags = random.nextInt(4) == 0 ? Set.of(MasterView.Flag.OBJECTIVELY_DOWN) : Set.of();
+        Set<SentinelMasterReply.Flag> flags = random.nextInt(4) == 0 ? Set.of(SentinelMasterReply.Flag.OBJECTIVELY_DOWN) : Set.of();
         int primary = steady ? steadyPrimary : random.nextInt(schedule.redis());
-        MasterView view = new MasterView(World.redisAt(primary), new Epoch(invented(sentinel)), flags);
+        SentinelMasterReply view = new SentinelMasterReply(World.redisAt(primary), new Epoch(invented(sentinel)), flags);
         return new Answer(pretended.getOrDefault(address, World.id(sentinel.id)), view, others);
     }
 

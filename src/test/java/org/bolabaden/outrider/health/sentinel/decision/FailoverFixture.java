@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
-import org.bolabaden.outrider.health.sentinel.replies.MasterView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
@@ -124,12 +124,12 @@ public final class FailoverFixture {
         return this;
     }
 
-    FailoverFixture names(int sentinel, Endpoint primary, long epoch, MasterView.Flag... flags) {
+    FailoverFixture names(int sentinel, Endpoint primary, long epoch, SentinelMasterReply.Flag... flags) {
         return says(sentinel, primary, epoch, others(sentinel, sentinels.size()), flags);
     }
 
     FailoverFixture says(
-            int sentinel, Endpoint primary, long epoch, Map<SentinelId, Endpoint> others, MasterView.Flag... flags) {
+            int sentinel, Endpoint primary, long epoch, Map<SentinelId, Endpoint> others, SentinelMasterReply.Flag... flags) {
         return says(sentinel, place(sentinel), primary, epoch, others, flags);
     }
 
@@ -139,8 +139,8 @@ public final class FailoverFixture {
             Endpoint primary,
             long epoch,
             Map<SentinelId, Endpoint> others,
-            MasterView.Flag... flags) {
-        MasterView view = new MasterView(primary, new Epoch(epoch), Set.of(flags));
+            SentinelMasterReply.Flag... flags) {
+        SentinelMasterReply view = new SentinelMasterReply(primary, new Epoch(epoch), Set.of(flags));
         return then(new SentinelUpdate.Viewed(now, sentinel(sentinel), address, view, others));
     }
 

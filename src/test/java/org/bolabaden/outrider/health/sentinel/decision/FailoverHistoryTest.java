@@ -11,7 +11,7 @@ import static org.bolabaden.outrider.health.sentinel.decision.Failover.Kind.SESS
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.MASTER;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.NEW;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.OLD;
-import static org.bolabaden.outrider.health.sentinel.replies.MasterView.Flag.SUBJECTIVELY_DOWN;
+import static org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply.Flag.SUBJECTIVELY_DOWN;
 
 import java.util.List;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;

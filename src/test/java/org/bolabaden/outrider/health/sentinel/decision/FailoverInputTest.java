@@ -6,7 +6,7 @@ import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.OL
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.START;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.place;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.sentinel;
-import static org.bolabaden.outrider.health.sentinel.replies.MasterView.Flag.SUBJECTIVELY_DOWN;
+import static org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply.Flag.SUBJECTIVELY_DOWN;
 
 import java.time.Instant;
 import java.util.HashMap;
@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.health.sentinel.decision.FailoverInput.Named;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
-import org.bolabaden.outrider.health.sentinel.replies.MasterView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -33,8 +33,8 @@ class FailoverInputTest {
 
     private final Map<SentinelId, Sentinel> heard = new HashMap<>();
 
-    private FailoverInputTest names(int number, Endpoint primary, long epoch, Instant since, MasterView.Flag... flags) {
-        MasterView view = new MasterView(primary, new Epoch(epoch), Set.of(flags));
+    private FailoverInputTest names(int number, Endpoint primary, long epoch, Instant since, SentinelMasterReply.Flag... flags) {
+        SentinelMasterReply view = new SentinelMasterReply(primary, new Epoch(epoch), Set.of(flags));
         heard.put(
                 sentinel(number),
                 Sentinel.first(new SentinelUpdate.Viewed(since, sentinel(number), place(number), view, Map.of())));
@@ -194,10 +194,10 @@ class FailoverInputTest {
 
     @Test
     void theLeaderOfAFailoverIsNoWitness() {
-        content(LATELY).names(1, OLD, 1, LATELY, MasterView.Flag.FAILOVER_IN_PROGRESS);
+        content(LATELY).names(1, OLD, 1, LATELY, SentinelMasterReply.Flag.FAILOVER_IN_PROGRESS);
         assertThat(now().named()).contains(new Named(OLD, new Epoch(1), 2));
 
-        names(2, OLD, 1, LATELY, MasterView.Flag.FAILOVER_IN_PROGRESS);
+        names(2, OLD, 1, LATELY, SentinelMasterReply.Flag.FAILOVER_IN_PROGRESS);
         assertThat(now().named()).isEmpty();
     }
 }

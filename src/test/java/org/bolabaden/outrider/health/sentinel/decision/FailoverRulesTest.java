@@ -6,9 +6,9 @@ import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.NE
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.OLD;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.OTHER;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.STRANGER;
-import static org.bolabaden.outrider.health.sentinel.replies.MasterView.Flag.FAILOVER_IN_PROGRESS;
-import static org.bolabaden.outrider.health.sentinel.replies.MasterView.Flag.OBJECTIVELY_DOWN;
-import static org.bolabaden.outrider.health.sentinel.replies.MasterView.Flag.SUBJECTIVELY_DOWN;
+import static org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply.Flag.FAILOVER_IN_PROGRESS;
+import static org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply.Flag.OBJECTIVELY_DOWN;
+import static org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply.Flag.SUBJECTIVELY_DOWN;
 
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;

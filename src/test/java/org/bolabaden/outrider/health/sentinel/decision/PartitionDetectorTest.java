@@ -6,7 +6,7 @@ import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.OL
 
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.health.sentinel.replies.MasterView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,7 +84,7 @@ class PartitionDetectorTest {
         for (int passed = 0; passed <= millis; passed += 25) {
             scene.after(0.025);
             if (passed == 0 || passed % 400 == phase) {
-                scene.names(1, OLD, 1, MasterView.Flag.FAILOVER_IN_PROGRESS);
+                scene.names(1, OLD, 1, SentinelMasterReply.Flag.FAILOVER_IN_PROGRESS);
                 IntStream.rangeClosed(2, sentinelsHeard).forEach(one -> scene.names(one, OLD, 1));
             }
             written += 100;

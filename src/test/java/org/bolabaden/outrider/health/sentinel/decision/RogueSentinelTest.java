@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.NEW;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.OLD;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.OTHER;
-import static org.bolabaden.outrider.health.sentinel.replies.MasterView.Flag.SUBJECTIVELY_DOWN;
+import static org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply.Flag.SUBJECTIVELY_DOWN;
 
 import java.util.Map;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
-import org.bolabaden.outrider.health.sentinel.replies.MasterView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.junit.jupiter.api.Test;
 
@@ -211,7 +211,7 @@ class SentinelPrimaryDetectorTest {
     void answersAreWantedSoonWhenASentinelHoldsThePrimaryForDown() {
         assertThat(FailoverFixture.calm().follower().urgent()).isFalse();
         assertThat(FailoverFixture.calm()
-                        .names(1, OLD, 1, MasterView.Flag.SUBJECTIVELY_DOWN)
+                        .names(1, OLD, 1, SentinelMasterReply.Flag.SUBJECTIVELY_DOWN)
                         .follower()
                         .urgent())
                 .isTrue();

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
-import org.bolabaden.outrider.health.sentinel.replies.MasterView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class SentinelQuorumTest {
     private static final List<Endpoint> THREE = places(3);
-    private static final MasterView VIEW = new MasterView(OLD, new Epoch(1), Set.of());
+    private static final SentinelMasterReply VIEW = new SentinelMasterReply(OLD, new Epoch(1), Set.of());
     private static final Endpoint ALIAS = new Endpoint("alias", 26379);
 
     private static List<Endpoint> places(int count) {

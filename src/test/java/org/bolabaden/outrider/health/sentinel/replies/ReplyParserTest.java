@@ -8,7 +8,7 @@ import java.util.Map;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.Size;
-import org.bolabaden.outrider.health.sentinel.replies.MasterView.Flag;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply.Flag;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 
@@ -24,17 +24,17 @@ class ReplyParserTest {
     @Test
     void aMasterIsAnAddressAnEpochAndTheFlagsThatMatter() {
         assertThat(ReplyParser.master(master("s_down,o_down,master,disconnected", "7"), List.of()))
-                .contains(new MasterView(
+                .contains(new SentinelMasterReply(
                         OLD, new Epoch(7), java.util.Set.of(Flag.SUBJECTIVELY_DOWN, Flag.OBJECTIVELY_DOWN)));
     }
 
     @Test
     void theLeaderOfAFailoverNamesTheNewAddressAtTheNewEpochOnlyWhenAskedForTheAddress() {
         assertThat(ReplyParser.master(master("master,failover_in_progress", "8"), List.of(NEW.host(), "6379")))
-                .map(MasterView::address)
+                .map(SentinelMasterReply::address)
                 .contains(NEW);
         assertThat(ReplyParser.master(master("master", "8"), List.of(NEW.host(), "6379")))
-                .map(MasterView::address)
+                .map(SentinelMasterReply::address)
                 .contains(OLD);
     }
 

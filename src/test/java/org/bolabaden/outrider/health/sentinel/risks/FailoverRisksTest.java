@@ -18,15 +18,15 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
 import org.bolabaden.outrider.health.sentinel.replies.AttachedReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
-import org.bolabaden.outrider.health.sentinel.replies.MasterView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.PrimaryServerInfo;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelReplicaView;
 import org.bolabaden.outrider.health.sentinel.replies.WriteRefusalConditions;
-import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
-import org.bolabaden.outrider.health.sentinel.sessions.SentinelReadinessInfo;
+import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
+import org.bolabaden.outrider.health.sentinel.sessions.SentinelFailoverReadiness;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,11 +38,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FailoverRisksTest {
     private static final ServiceName SERVICE = new ServiceName("redis-main");
     private static final Instant START = Instant.parse("2026-03-01T10:00:00Z");
-    private static final SentinelReadinessInfo.Timers CALM =
-            new SentinelReadinessInfo.Timers(false, false, 2_000, 30_000);
+    private static final SentinelFailoverReadiness.Timers CALM =
+            new SentinelFailoverReadiness.Timers(false, false, 2_000, 30_000);
 
     private final Map<Endpoint, SentinelId> ids = new TreeMap<>();
-    private final Map<Endpoint, SentinelReadinessInfo> said = new HashMap<>();
+    private final Map<Endpoint, SentinelFailoverReadiness> said = new HashMap<>();
     private final Map<Endpoint, RedisRole> roles = new HashMap<>();
     private final Map<Endpoint, String> silent = new HashMap<>();
     private final Set<Endpoint> unpromotable = new HashSet<>();
@@ -82,20 +82,20 @@ class FailoverRisksTest {
         return new SentinelId(Integer.toString(number).repeat(40));
     }
 
-    private static MasterView healthy() {
-        return new MasterView(redis(1), Epoch.ZERO, Set.of());
+    private static SentinelMasterReply healthy() {
+        return new SentinelMasterReply(redis(1), Epoch.ZERO, Set.of());
     }
 
-    private List<SentinelReadinessInfo.Peer> peersOf(Endpoint at, SentinelReadinessInfo.Peer... changed) {
-        Map<SentinelId, SentinelReadinessInfo.Peer> peers = new HashMap<>();
-        ids.forEach((address, id) -> peers.put(id, new SentinelReadinessInfo.Peer(id, address, false)));
+    private List<SentinelFailoverReadiness.Peer> peersOf(Endpoint at, SentinelFailoverReadiness.Peer... changed) {
+        Map<SentinelId, SentinelFailoverReadiness.Peer> peers = new HashMap<>();
+        ids.forEach((address, id) -> peers.put(id, new SentinelFailoverReadiness.Peer(id, address, false)));
         peers.remove(ids.get(at));
         Stream.of(changed).forEach(peer -> peers.put(peer.id(), peer));
         return List.copyOf(peers.values());
     }
 
-    private void says(Endpoint at, MasterView view, int quorum, List<SentinelReadinessInfo.Peer> peers) {
-        said.put(at, new SentinelReadinessInfo(view, quorum, attached.size(), Optional.of(peers), List.of(), CALM));
+    private void says(Endpoint at, SentinelMasterReply view, int quorum, List<SentinelFailoverReadiness.Peer> peers) {
+        said.put(at, new SentinelFailoverReadiness(view, quorum, attached.size(), Optional.of(peers), List.of(), CALM));
     }
 
     private void stops(Endpoint at, String why) {
@@ -104,8 +104,8 @@ class FailoverRisksTest {
         roles.remove(at);
     }
 
-    private ConnectionStatus status(Endpoint at) {
-        return new ConnectionStatus(
+    private RedisConnectionStatus status(Endpoint at) {
+        return new RedisConnectionStatus(
                 at,
                 Set.of(SERVICE),
                 !silent.containsKey(at),
@@ -183,7 +183,7 @@ class FailoverRisksTest {
     void aSentinelThatCannotLogInIsNotBlamedForThePeersThatItHasNotMet() {
         says(
                 sentinel(2),
-                new MasterView(redis(1), Epoch.ZERO, Set.of(MasterView.Flag.SUBJECTIVELY_DOWN)),
+                new SentinelMasterReply(redis(1), Epoch.ZERO, Set.of(SentinelMasterReply.Flag.SUBJECTIVELY_DOWN)),
                 2,
                 List.of());
 
@@ -199,7 +199,7 @@ class FailoverRisksTest {
 
         says(
                 sentinel(2),
-                new MasterView(redis(1), Epoch.ZERO, Set.of(MasterView.Flag.SUBJECTIVELY_DOWN)),
+                new SentinelMasterReply(redis(1), Epoch.ZERO, Set.of(SentinelMasterReply.Flag.SUBJECTIVELY_DOWN)),
                 2,
                 peersOf(sentinel(2)));
 
@@ -215,7 +215,7 @@ class FailoverRisksTest {
                         failed(),
                         1,
                         peersOf(at).stream()
-                                .map(peer -> new SentinelReadinessInfo.Peer(peer.id(), peer.address(), true))
+                                .map(peer -> new SentinelFailoverReadiness.Peer(peer.id(), peer.address(), true))
                                 .toList()));
 
         assertOneRisk("no Sentinel can be elected", "needs 2 votes and can get 1");
@@ -234,13 +234,13 @@ class FailoverRisksTest {
     void tiltBesideAHealthyPrimaryIsACauseOnlyIfItDoesNotEndByItself() {
         said.put(
                 sentinel(2),
-                new SentinelReadinessInfo(
+                new SentinelFailoverReadiness(
                         healthy(),
                         2,
                         2,
                         Optional.empty(),
                         List.of(),
-                        new SentinelReadinessInfo.Timers(true, false, 2_000, 30_000)));
+                        new SentinelFailoverReadiness.Timers(true, false, 2_000, 30_000)));
 
         assertThat(causesAfter(31)).isEmpty();
         assertThat(causesAfter(35)).containsExactly("the Sentinel at 10.8.0.2:26379 stays in TILT mode");
@@ -250,7 +250,7 @@ class FailoverRisksTest {
     void aRemovedReplicaThatTheSentinelsRememberIsNoRisk() {
         said.put(
                 sentinel(2),
-                new SentinelReadinessInfo(
+                new SentinelFailoverReadiness(
                         healthy(),
                         2,
                         3,
@@ -282,13 +282,13 @@ class FailoverRisksTest {
         assertThat(causesAfter(12)).containsExactly("the replica at 10.8.0.2:6380 does not finish its synchronisation");
     }
 
-    private static MasterView failed() {
-        return new MasterView(
-                redis(1), Epoch.ZERO, Set.of(MasterView.Flag.SUBJECTIVELY_DOWN, MasterView.Flag.OBJECTIVELY_DOWN));
+    private static SentinelMasterReply failed() {
+        return new SentinelMasterReply(
+                redis(1), Epoch.ZERO, Set.of(SentinelMasterReply.Flag.SUBJECTIVELY_DOWN, SentinelMasterReply.Flag.OBJECTIVELY_DOWN));
     }
 
     private List<String> causesAfter(int seconds) {
-        FailoverRiskReporter watch = new FailoverRiskReporter();
+        FailoverRiskDiagnostics watch = new FailoverRiskDiagnostics();
         watch.look(List.of(readiness()), START);
         watch.look(List.of(readiness()), START.plusSeconds(seconds));
         return watch.causes().stream().map(Cause::title).toList();
@@ -296,15 +296,15 @@ class FailoverRisksTest {
 
     @Test
     void aSentinelThatMonitorsLoopbackIsNamed() {
-        says(sentinel(3), new MasterView(new Endpoint("127.0.0.1", 6380), Epoch.ZERO, Set.of()), 2, List.of());
+        says(sentinel(3), new SentinelMasterReply(new Endpoint("127.0.0.1", 6380), Epoch.ZERO, Set.of()), 2, List.of());
 
         assertOneRisk("10.8.0.3:26379 monitors a server that is not the primary", "write 10.8.0.1 6380");
     }
 
     @Test
     void anAnnouncedAddressThatThePeersDoNotReachIsOneRisk() {
-        SentinelReadinessInfo.Peer inBridge =
-                new SentinelReadinessInfo.Peer(id(3), new Endpoint("172.17.0.2", 26379), true);
+        SentinelFailoverReadiness.Peer inBridge =
+                new SentinelFailoverReadiness.Peer(id(3), new Endpoint("172.17.0.2", 26379), true);
         Stream.of(sentinel(1), sentinel(2)).forEach(at -> says(at, healthy(), 2, peersOf(at, inBridge)));
 
         assertOneRisk("10.8.0.3:26379 announces 172.17.0.2:26379", "announce-ip 10.8.0.3");
@@ -316,24 +316,24 @@ class FailoverRisksTest {
                 sentinel(1),
                 healthy(),
                 2,
-                peersOf(sentinel(1), new SentinelReadinessInfo.Peer(id(3), new Endpoint("10.9.0.3", 26379), false)));
+                peersOf(sentinel(1), new SentinelFailoverReadiness.Peer(id(3), new Endpoint("10.9.0.3", 26379), false)));
 
         assertThat(readiness().risks()).isEmpty();
     }
 
     @Test
     void aFirewallBetweenTwoSentinelsIsNamed() {
-        says(sentinel(2), healthy(), 2, peersOf(sentinel(2), new SentinelReadinessInfo.Peer(id(3), sentinel(3), true)));
+        says(sentinel(2), healthy(), 2, peersOf(sentinel(2), new SentinelFailoverReadiness.Peer(id(3), sentinel(3), true)));
 
         assertOneRisk("10.8.0.2:26379 does not reach the Sentinel at 10.8.0.3:26379");
     }
 
     @Test
     void sentinelsThatHaveNotMetAreNamedUnlessTheLoginMayNotAsk() {
-        says(sentinel(2), healthy(), 2, List.of(new SentinelReadinessInfo.Peer(id(1), sentinel(1), false)));
+        says(sentinel(2), healthy(), 2, List.of(new SentinelFailoverReadiness.Peer(id(1), sentinel(1), false)));
         assertOneRisk("10.8.0.2:26379 does not know the Sentinel at 10.8.0.3:26379");
 
-        said.put(sentinel(2), new SentinelReadinessInfo(healthy(), 2, 2, Optional.empty(), List.of(), CALM));
+        said.put(sentinel(2), new SentinelFailoverReadiness(healthy(), 2, 2, Optional.empty(), List.of(), CALM));
         assertThat(readiness().risks()).isEmpty();
     }
 
@@ -353,7 +353,7 @@ class FailoverRisksTest {
 
     @Test
     void aRemovedSentinelStillRaisesTheMajority() {
-        says(sentinel(2), healthy(), 2, peersOf(sentinel(2), new SentinelReadinessInfo.Peer(id(4), sentinel(4), true)));
+        says(sentinel(2), healthy(), 2, peersOf(sentinel(2), new SentinelFailoverReadiness.Peer(id(4), sentinel(4), true)));
 
         assertOneRisk("counting 10.8.0.4:26379, it needs 3 votes", "'SENTINEL RESET cache'");
     }
@@ -367,7 +367,7 @@ class FailoverRisksTest {
 
     @Test
     void aSentinelWithoutReplicasIsNamed() {
-        said.put(sentinel(2), new SentinelReadinessInfo(healthy(), 2, 0, Optional.empty(), List.of(), CALM));
+        said.put(sentinel(2), new SentinelFailoverReadiness(healthy(), 2, 0, Optional.empty(), List.of(), CALM));
 
         assertOneRisk("10.8.0.2:26379 knows no replica");
     }
@@ -423,7 +423,7 @@ class FailoverRisksTest {
 
     @Test
     void aRiskBecomesACauseWhenItHasLastedFiveSecondsWithoutABreak() {
-        FailoverRiskReporter watch = new FailoverRiskReporter();
+        FailoverRiskDiagnostics watch = new FailoverRiskDiagnostics();
         stops(sentinel(2), "connection refused");
 
         watch.look(List.of(readiness()), START);

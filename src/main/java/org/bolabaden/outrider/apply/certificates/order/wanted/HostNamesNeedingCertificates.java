@@ -15,8 +15,8 @@ import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
-import org.bolabaden.outrider.fleet.routing.names.RequestedHostPort;
-import org.bolabaden.outrider.fleet.routing.names.RequestedHostPortTable;
+import org.bolabaden.outrider.fleet.routing.names.RequestedHostOrPort;
+import org.bolabaden.outrider.fleet.routing.names.RequestedHostsAndPorts;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -34,7 +34,7 @@ public final class HostNamesNeedingCertificates {
      *
      * @param traefik the configuration of this node's Traefik, as far as it is known
      */
-    public static Set<String> of(Configuration running, RequestedHostPortTable table, TraefikConfig traefik) {
+    public static Set<String> of(Configuration running, RequestedHostsAndPorts table, TraefikConfig traefik) {
         Registry registry = running.registry();
         Set<String> names = new TreeSet<>();
         for (Service service : registry.services().values()) {
@@ -61,7 +61,7 @@ public final class HostNamesNeedingCertificates {
      *
      * @param routers the routers of the row's name; empty until Traefik has been read
      */
-    private static boolean needsCertificate(RequestedHostPort row, List<Router> routers) {
+    private static boolean needsCertificate(RequestedHostOrPort row, List<Router> routers) {
         Stream<Router> ending = routers.stream()
                 .filter(router -> router.tlsOptions().isPresent()
                         && !router.definition().at("tls", "passthrough").exists());

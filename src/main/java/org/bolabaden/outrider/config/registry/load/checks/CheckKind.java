@@ -2,7 +2,7 @@ package org.bolabaden.outrider.config.registry.load.checks;
 
 import java.util.List;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 
@@ -25,8 +25,8 @@ public interface CheckKind {
     }
 
     /** Reports values that are valid individually but not together. Inherited values have already been merged in. */
-    default void verify(DecodedValues own, ErrorCollector mistakes) {}
+    default void verify(DecodedValueLookup own, ErrorCollector mistakes) {}
 
     /** Builds the check, and fills in the remaining defaults. */
-    Check build(Check.Common common, DecodedValues own);
+    Check build(Check.Common common, DecodedValueLookup own);
 }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedSchema;
+import org.bolabaden.outrider.config.registry.load.common.PolicyRestrictedValueSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
@@ -34,14 +34,14 @@ public final class CheckSchema {
             "The timeout for the whole check, including the DNS lookup. Default: health_checks.timeout.");
     static final Key<String> ADDRESS = Key.optional(
             "address",
-            PermissionCheckedSchema.host(ScalarSchemas.HOST),
+            PolicyRestrictedValueSchema.host(ScalarSchemas.HOST),
             "The host to check, if not the one that gets the traffic.");
     static final Key<Integer> PORT =
             Key.optional("port", ScalarSchemas.PORT, "The port to check, if not the one that gets the traffic.");
     /** The keys that every kind of check has. */
     static final List<Key<?>> COMMON = List.of(ADDRESS, PORT, INTERVAL, TIMEOUT);
 
-    private static final Schema<List<RawCheck>> PARTS = new ListSchema<>(
+    private static final Schema<List<DeclaredHealthCheck>> PARTS = new ListSchema<>(
             FixedKeyMappingSchema.of(
                             "a mapping such as {type: tcp, port: 9000}",
                             keys(ADDRESS, PORT, TIMEOUT),
@@ -52,15 +52,15 @@ public final class CheckSchema {
                             "any", "cannot be nested inside another 'all' or 'any'")),
             1,
             "a list of checks such as [{path: /_healthz}, {type: tcp, port: 9000}]");
-    private static final Key<List<RawCheck>> ALL = Key.optional(
+    private static final Key<List<DeclaredHealthCheck>> ALL = Key.optional(
             "all",
             PARTS,
             "Up to 16 checks that must all pass. Each inherits this check's keys, except interval, and can"
                     + " override them.");
-    private static final Key<List<RawCheck>> ANY =
+    private static final Key<List<DeclaredHealthCheck>> ANY =
             Key.optional("any", PARTS, "Like all, but only one of the checks has to pass.");
 
-    public static final Schema<RawCheck> FORM = FixedKeyMappingSchema.of(
+    public static final Schema<DeclaredHealthCheck> FORM = FixedKeyMappingSchema.of(
             "a mapping such as {type: http, path: /_healthz}",
             keys(ALL, ANY, ADDRESS, PORT, INTERVAL, TIMEOUT),
             fields -> one(fields, parts(fields)));
@@ -73,26 +73,26 @@ public final class CheckSchema {
                 .toList();
     }
 
-    private static RawCheck one(DecodedMapping fields, Optional<RawCheck.Parts> parts) {
-        RawCheck check = new RawCheck(fields.get(TYPE), fields, parts);
+    private static DeclaredHealthCheck one(DecodedMapping fields, Optional<DeclaredHealthCheck.Parts> parts) {
+        DeclaredHealthCheck check = new DeclaredHealthCheck(fields.get(TYPE), fields, parts);
         check.kind().ifPresent(kind -> check.refuseUnfit(kind, fields.where().mistakes()));
         return check;
     }
 
-    private static Optional<RawCheck.Parts> parts(DecodedMapping fields) {
+    private static Optional<DeclaredHealthCheck.Parts> parts(DecodedMapping fields) {
         if (fields.has(ALL) && fields.has(ANY)) {
             fields.error("has both 'all' and 'any', expected one of them");
         }
         return parts(fields, ALL, Check.Several.Mode.ALL).or(() -> parts(fields, ANY, Check.Several.Mode.ANY));
     }
 
-    private static Optional<RawCheck.Parts> parts(
-            DecodedMapping fields, Key<List<RawCheck>> key, Check.Several.Mode mode) {
-        List<RawCheck> written = fields.list(key);
+    private static Optional<DeclaredHealthCheck.Parts> parts(
+            DecodedMapping fields, Key<List<DeclaredHealthCheck>> key, Check.Several.Mode mode) {
+        List<DeclaredHealthCheck> written = fields.list(key);
         if (written.size() > Check.Several.MAX) {
             fields.error(key, "too many checks, expected at most " + Check.Several.MAX);
         }
-        List<RawCheck> parts = written.stream().limit(Check.Several.MAX).toList();
-        return parts.isEmpty() ? Optional.empty() : Optional.of(new RawCheck.Parts(mode, parts));
+        List<DeclaredHealthCheck> parts = written.stream().limit(Check.Several.MAX).toList();
+        return parts.isEmpty() ? Optional.empty() : Optional.of(new DeclaredHealthCheck.Parts(mode, parts));
     }
 }

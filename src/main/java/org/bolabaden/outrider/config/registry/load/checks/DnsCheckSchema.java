@@ -4,7 +4,7 @@ import java.util.List;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.Check.Dns.RecordType;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.support.names.HostName;
@@ -51,7 +51,7 @@ final class DnsCheckSchema implements CheckKind {
     }
 
     @Override
-    public void verify(DecodedValues own, ErrorCollector mistakes) {
+    public void verify(DecodedValueLookup own, ErrorCollector mistakes) {
         RecordType record = own.value(RECORD);
         own.located(ANSWER)
                 .filter(answer -> !fits(answer.value(), record))
@@ -76,7 +76,7 @@ final class DnsCheckSchema implements CheckKind {
     }
 
     @Override
-    public Check build(Check.Common common, DecodedValues own) {
+    public Check build(Check.Common common, DecodedValueLookup own) {
         return new Check.Dns(
                 common, own.get(QUERY).orElse(MISSING), own.value(RECORD), own.get(ANSWER), own.value(TRANSPORT));
     }

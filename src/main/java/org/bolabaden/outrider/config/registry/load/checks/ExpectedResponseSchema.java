@@ -13,11 +13,11 @@ import org.bolabaden.outrider.config.registry.checks.TcpExpectation;
 import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
-import org.bolabaden.outrider.config.registry.yaml.Inheritable;
+import org.bolabaden.outrider.config.registry.yaml.InheritableSetting;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
@@ -63,13 +63,13 @@ final class ExpectedResponseSchema {
      * @param http the keys of the mapping; empty if the value does not fit an HTTP check
      * @param tcp the expected text; empty if the value does not fit a TCP check
      */
-    record Expected(Optional<DecodedValues> http, Optional<TcpExpectation> tcp) implements Inheritable {
+    record Expected(Optional<DecodedValueLookup> http, Optional<TcpExpectation> tcp) implements InheritableSetting {
         @Override
         public Object over(Object far) {
             return far instanceof Expected other
                     ? new Expected(
                             http.map(near -> other.http
-                                            .orElse(DecodedValues.NONE)
+                                            .orElse(DecodedValueLookup.NONE)
                                             .under(near))
                                     .or(other::http),
                             tcp.or(other::tcp))
@@ -121,17 +121,17 @@ final class ExpectedResponseSchema {
 
     private ExpectedResponseSchema() {}
 
-    private static Expected status(Located<HttpStatusRanges> codes, Optional<TcpExpectation> text) {
-        return new Expected(Optional.of(DecodedValues.of(STATUS, codes)), text);
+    private static Expected status(ValueWithPosition<HttpStatusRanges> codes, Optional<TcpExpectation> text) {
+        return new Expected(Optional.of(DecodedValueLookup.of(STATUS, codes)), text);
     }
 
     /** If the expected text also parses as status codes, adds those for an HTTP check. */
-    private static Expected withStatus(Located<Expected> written) {
+    private static Expected withStatus(ValueWithPosition<Expected> written) {
         if (written.value().tcp().orElse(null) instanceof TcpExpectation.Containing plain) {
             try {
                 HttpStatusRanges codes = HttpStatusRanges.parse(plain.octets().latin1());
                 return status(
-                        new Located<>(codes, written.place(), written.path()),
+                        new ValueWithPosition<>(codes, written.place(), written.path()),
                         written.value().tcp());
             } catch (IllegalArgumentException noCodes) {
                 return written.value();
@@ -145,8 +145,8 @@ final class ExpectedResponseSchema {
      *
      * @param usual the status codes that pass if none are configured
      */
-    static Check.Http.Expectation overHttp(DecodedValues check, HttpStatusRanges usual) {
-        DecodedValues expected = check.get(KEY).flatMap(Expected::http).orElse(DecodedValues.NONE);
+    static Check.Http.Expectation overHttp(DecodedValueLookup check, HttpStatusRanges usual) {
+        DecodedValueLookup expected = check.get(KEY).flatMap(Expected::http).orElse(DecodedValueLookup.NONE);
         return new Check.Http.Expectation(
                 expected.get(STATUS).orElse(usual),
                 expected.get(BODY),

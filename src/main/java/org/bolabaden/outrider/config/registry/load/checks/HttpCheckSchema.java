@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 
 /** Describes the keys of an HTTP check. */
@@ -60,7 +60,7 @@ final class HttpCheckSchema implements CheckKind {
     }
 
     @Override
-    public Check build(Check.Common common, DecodedValues own) {
+    public Check build(Check.Common common, DecodedValueLookup own) {
         boolean isWritten = Stream.of(PATH, METHOD, HEADERS, FOLLOW, ExpectedResponseSchema.KEY)
                 .anyMatch(own::has);
         return new Check.Http(

@@ -6,7 +6,7 @@ import java.util.List;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
@@ -40,7 +40,7 @@ public final class RedisCheckSchema implements CheckKind {
     }
 
     @Override
-    public void verify(DecodedValues own, ErrorCollector mistakes) {
+    public void verify(DecodedValueLookup own, ErrorCollector mistakes) {
         if (own.get(PASSWORD_FILE).isEmpty()) {
             own.located(USER)
                     .ifPresent(
@@ -49,7 +49,7 @@ public final class RedisCheckSchema implements CheckKind {
     }
 
     @Override
-    public Check build(Check.Common common, DecodedValues own) {
+    public Check build(Check.Common common, DecodedValueLookup own) {
         return new Check.Redis(
                 common,
                 own.get(ROLE),

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.config.registry.load.checks;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 
@@ -38,7 +38,7 @@ final class TcpCheckSchema implements CheckKind {
     }
 
     @Override
-    public Check build(Check.Common common, DecodedValues own) {
+    public Check build(Check.Common common, DecodedValueLookup own) {
         return new Check.Tcp(
                 common,
                 own.get(SEND),

@@ -9,10 +9,10 @@ import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
-import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedSchema;
+import org.bolabaden.outrider.config.registry.load.common.PolicyRestrictedValueSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
@@ -49,7 +49,7 @@ final class BackendProtocolSchema {
 
     private static final Key<Path> CA = Key.optional(
             "ca",
-            PermissionCheckedSchema.file(FilePathSchemas.PLAIN_FORM),
+            PolicyRestrictedValueSchema.file(FilePathSchemas.PLAIN_FORM),
             "PEM file with the CAs to trust, instead of the system's.");
     private static final Key<String> SERVER_NAME = Key.optional(
             "server_name",
@@ -57,7 +57,7 @@ final class BackendProtocolSchema {
             "The server name to send (SNI) and verify, instead of the" + " URL's host.");
     private static final Key<Boolean> VERIFY =
             ScalarSchemas.flag("verify", true, "If false, any certificate is accepted.");
-    static final Key<DecodedValues> TLS = Key.optional(
+    static final Key<DecodedValueLookup> TLS = Key.optional(
             "tls",
             FixedKeyMappingSchema.of("a mapping with ca or server_name", List.of(CA, SERVER_NAME, VERIFY), fields -> {
                 if (!fields.value(VERIFY)) {
@@ -71,12 +71,12 @@ final class BackendProtocolSchema {
 
     /** Returns the protocol for a service's backends. What is not configured is taken from the service's check. */
     static BackendProtocol of(RawService service, Check check) {
-        DecodedValues keys = service.keys();
+        DecodedValueLookup keys = service.keys();
         Optional<Protocol> written = keys.get(PROTOCOL);
         BackendProtocol wire = new BackendProtocol(
                 written.map(Protocol::isTls)
                         .orElseGet(() -> checkedByTls(service, check).isPresent()),
-                keys.get(TLS).orElse(DecodedValues.NONE).value(VERIFY),
+                keys.get(TLS).orElse(DecodedValueLookup.NONE).value(VERIFY),
                 written.map(Protocol::isHttp2)
                         .orElseGet(() -> checksOfTrafficPort(service, check).anyMatch(Check::speaksHttp2)),
                 keys.get(SEND_PROXY).orElse(0),
@@ -89,7 +89,7 @@ final class BackendProtocolSchema {
      * clients ask for.
      */
     static UpstreamTls tls(RawService service, Check check, BackendProtocol wire) {
-        DecodedValues written = service.keys().get(TLS).orElse(DecodedValues.NONE);
+        DecodedValueLookup written = service.keys().get(TLS).orElse(DecodedValueLookup.NONE);
         boolean direct = wire.tls()
                 && service.keys().list(ServiceSchema.BACKENDS).stream()
                         .allMatch(backend -> backend.value().url().isEmpty());

@@ -13,13 +13,13 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.DuplicateNameChecker;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
-import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /** Reports mistakes in {@code depends_on}: unknown names, a service that depends on itself, cycles. */
 final class DependsOnValidator {
-    private final Map<ServiceName, List<Located<ServiceName>>> parents = new LinkedHashMap<>();
+    private final Map<ServiceName, List<ValueWithPosition<ServiceName>>> parents = new LinkedHashMap<>();
     private final ErrorCollector mistakes;
 
     private DependsOnValidator(List<RawService> services, ErrorCollector mistakes) {
@@ -34,9 +34,9 @@ final class DependsOnValidator {
         dependencies.checkCycles();
     }
 
-    private void checkNames(ServiceName service, List<Located<ServiceName>> named) {
+    private void checkNames(ServiceName service, List<ValueWithPosition<ServiceName>> named) {
         DuplicateNameChecker once = new DuplicateNameChecker("duplicate dependency", mistakes);
-        for (Located<ServiceName> parent : named) {
+        for (ValueWithPosition<ServiceName> parent : named) {
             if (parent.value().equals(service)) {
                 mistakes.add(
                         parent,
@@ -65,19 +65,19 @@ final class DependsOnValidator {
         Set<ServiceName> done = new HashSet<>();
         for (ServiceName root : parents.keySet()) {
             Deque<ServiceName> path = new ArrayDeque<>();
-            Map<ServiceName, Iterator<Located<ServiceName>>> open = new HashMap<>();
+            Map<ServiceName, Iterator<ValueWithPosition<ServiceName>>> open = new HashMap<>();
             enter(root, path, open, done);
             while (!path.isEmpty()) {
                 ServiceName here = path.getLast();
-                Iterator<Located<ServiceName>> left =
-                        open.getOrDefault(here, List.<Located<ServiceName>>of().iterator());
+                Iterator<ValueWithPosition<ServiceName>> left =
+                        open.getOrDefault(here, List.<ValueWithPosition<ServiceName>>of().iterator());
                 if (!left.hasNext()) {
                     path.removeLast();
                     open.remove(here);
                     done.add(here);
                     continue;
                 }
-                Located<ServiceName> parent = left.next();
+                ValueWithPosition<ServiceName> parent = left.next();
                 if (open.containsKey(parent.value()) && !parent.value().equals(here)) {
                     mistakes.add(
                             parent,
@@ -93,9 +93,9 @@ final class DependsOnValidator {
     private void enter(
             ServiceName service,
             Deque<ServiceName> path,
-            Map<ServiceName, Iterator<Located<ServiceName>>> open,
+            Map<ServiceName, Iterator<ValueWithPosition<ServiceName>>> open,
             Set<ServiceName> done) {
-        List<Located<ServiceName>> named = parents.get(service);
+        List<ValueWithPosition<ServiceName>> named = parents.get(service);
         if (named != null && !done.contains(service) && !open.containsKey(service)) {
             path.addLast(service);
             open.put(service, named.iterator());

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.HaproxyBackendOverride;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 
@@ -17,8 +17,8 @@ final class HaproxyBackendOverrides {
             ServiceSchema.CHECK,
             ServiceSchema.STANDBYS,
             ServiceSchema.IGNORE,
-            PrimarySchema.SENTINEL,
-            PrimarySchema.PRIMARY,
+            RedisPrimarySchema.SENTINEL,
+            RedisPrimarySchema.PRIMARY,
             MaintenanceSchema.KEY);
 
     private final boolean followed;
@@ -55,7 +55,7 @@ final class HaproxyBackendOverrides {
     }
 
     void add(RawService service, Check check, NodeLookup lookup) {
-        DecodedValues keys = service.keys();
+        DecodedValueLookup keys = service.keys();
         (service.section() == ServicesYamlSection.HTTP ? ServiceSchema.HTTP : ServiceSchema.TCP)
                 .keys().stream()
                         .filter(key -> !ALLOWED.contains(key))
@@ -64,8 +64,8 @@ final class HaproxyBackendOverrides {
                                         at,
                                         "must be set in haproxy.cfg; an entry without backends accepts only check, sentinel,"
                                                 + " primary, standbys, maintenance or ignore")));
-        keys.located(PrimarySchema.PRIMARY)
-                .filter(choice -> !choice.value().equals(PrimarySchema.Choice.ROLE))
+        keys.located(RedisPrimarySchema.PRIMARY)
+                .filter(choice -> !choice.value().equals(RedisPrimarySchema.Choice.ROLE))
                 .ifPresent(at -> mistakes.add(
                         at,
                         "names a backend, but the service lists none; expected"

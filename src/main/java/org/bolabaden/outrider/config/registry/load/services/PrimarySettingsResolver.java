@@ -9,12 +9,12 @@ import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.load.services.PrimarySchema.Choice;
+import org.bolabaden.outrider.config.registry.load.services.RedisPrimarySchema.Choice;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
-import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
@@ -27,11 +27,11 @@ import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
  */
 record PrimarySettingsResolver(NodeLookup nodes, ErrorCollector mistakes) {
     /** Returns how the service's primary is determined, or empty if it has no primary. */
-    Optional<PrimaryDetectionMethod> source(DecodedValues written, Check check, List<Backend> backends) {
-        Optional<PrimaryDetectionMethod> sentinels = written.get(PrimarySchema.SENTINEL)
+    Optional<PrimaryDetectionMethod> source(DecodedValueLookup written, Check check, List<Backend> backends) {
+        Optional<PrimaryDetectionMethod> sentinels = written.get(RedisPrimarySchema.SENTINEL)
                 .map(sentinel ->
                         new PrimaryDetectionMethod.Sentinels(SentinelSchema.resolve(sentinel, nodes, mistakes)));
-        return sentinels.or(() -> written.located(PrimarySchema.PRIMARY)
+        return sentinels.or(() -> written.located(RedisPrimarySchema.PRIMARY)
                 .flatMap(choice ->
                         choice.value().equals(Choice.ROLE) ? Optional.of(byRole(check)) : named(choice, backends)));
     }
@@ -43,7 +43,7 @@ record PrimarySettingsResolver(NodeLookup nodes, ErrorCollector mistakes) {
                 asked.flatMap(Check.Redis::tls).orElse(HealthCheckTlsSettings.OFF));
     }
 
-    private Optional<PrimaryDetectionMethod> named(Located<Choice> choice, List<Backend> backends) {
+    private Optional<PrimaryDetectionMethod> named(ValueWithPosition<Choice> choice, List<Backend> backends) {
         List<BackendId> meant = backends.stream()
                 .map(Backend::id)
                 .filter(backend -> choice.value().names(backend.endpoint()))

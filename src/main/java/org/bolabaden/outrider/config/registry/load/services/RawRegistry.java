@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.config.registry.load.services;
 
 import java.util.List;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
 
 /**
  * One file of the registry, decoded but not yet put together with the others.
@@ -9,4 +9,4 @@ import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
  * @param keys the file's top-level keys
  * @param services the {@code http:} and then the {@code tcp:} services
  */
-public record RawRegistry(DecodedValues keys, List<RawService> services) {}
+public record RawRegistry(DecodedValueLookup keys, List<RawService> services) {}

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
-import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 
 /**
  * A decoded service, without the parts that depend on other files or on this node.
@@ -16,10 +16,10 @@ import org.bolabaden.outrider.config.registry.yaml.Located;
  * @param readsOf set for a read pool of another service's replicas; empty for an ordinary service
  */
 public record RawService(
-        Located<ServiceName> name,
+        ValueWithPosition<ServiceName> name,
         ServicesYamlSection section,
-        Optional<Located<Integer>> port,
-        DecodedValues keys,
+        Optional<ValueWithPosition<Integer>> port,
+        DecodedValueLookup keys,
         Optional<ReadsOf> readsOf) {
     /**
      * The origin of a read pool.

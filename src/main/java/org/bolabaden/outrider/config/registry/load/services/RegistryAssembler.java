@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendProtocol;
-import org.bolabaden.outrider.config.registry.DiscoveredHostSettings;
+import org.bolabaden.outrider.config.registry.DiscoveredHostnameSettings;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.HaproxyBackendOverride;
 import org.bolabaden.outrider.config.registry.MachineAddresses;
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.checks.CheckKind;
 import org.bolabaden.outrider.config.registry.load.checks.CheckKinds;
-import org.bolabaden.outrider.config.registry.load.checks.RawCheck;
+import org.bolabaden.outrider.config.registry.load.checks.DeclaredHealthCheck;
 import org.bolabaden.outrider.config.registry.load.services.BackendSchema.RawBackend;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
@@ -31,10 +31,10 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
 import org.bolabaden.outrider.config.registry.yaml.DuplicateNameChecker;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
-import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Combines the files of a registry. It checks that names are unique, and fills in inherited values. */
@@ -53,7 +53,7 @@ public final class RegistryAssembler {
     private final DuplicateNameChecker nodeNames;
     private final ServiceOverlapValidator places;
     private final HealthCheckMemoryLimit checkMemory;
-    private DecodedValues defaults = DecodedValues.NONE;
+    private DecodedValueLookup defaults = DecodedValueLookup.NONE;
     private DiscoverySchema.Written discovered = DiscoverySchema.Written.NOTHING;
     private boolean discovers;
     private int size;
@@ -167,11 +167,11 @@ public final class RegistryAssembler {
     }
 
     /** Returns the settings of the hosts whose backends come from container labels. */
-    private Map<String, DiscoveredHostSettings> hosts(NodeLookup lookup) {
-        DiscoveredHostEntries hosts = new DiscoveredHostEntries(
+    private Map<String, DiscoveredHostnameSettings> hosts(NodeLookup lookup) {
+        DiscoveredServiceOverrides hosts = new DiscoveredServiceOverrides(
                 discovers || settings.discovery().isPresent(), nodes.keySet(), lookup, mistakes);
         services.stream()
-                .filter(service -> DiscoveredHostEntries.has(service) && !followsHaproxy())
+                .filter(service -> DiscoveredServiceOverrides.has(service) && !followsHaproxy())
                 .takeWhile(_ -> !checkMemory.isExhausted())
                 .forEach(service -> hosts.add(
                         service, service.keys().located(ServiceSchema.CHECK).map(own -> check(service, lookup))));
@@ -181,7 +181,7 @@ public final class RegistryAssembler {
     private List<String> directHosts() {
         return services.stream()
                 .flatMap(service -> service.keys().list(ServiceSchema.BACKENDS).stream())
-                .map(Located::value)
+                .map(ValueWithPosition::value)
                 .filter(backend -> backend.url().isEmpty())
                 .map(backend -> backend.endpoint().host())
                 .toList();
@@ -198,17 +198,17 @@ public final class RegistryAssembler {
     }
 
     private Service build(RawService service, NodeLookup lookup) {
-        DecodedValues keys = service.keys();
+        DecodedValueLookup keys = service.keys();
         Check check = check(service, lookup);
         BackendProtocol wire = BackendProtocolSchema.of(service, check);
         UpstreamTls tls = BackendProtocolSchema.tls(service, check, wire);
         DuplicateNameChecker endpoints = new DuplicateNameChecker("duplicate backend", mistakes);
         List<Backend> backends = new ArrayList<>();
-        for (Located<RawBackend> written : keys.list(ServiceSchema.BACKENDS)) {
+        for (ValueWithPosition<RawBackend> written : keys.list(ServiceSchema.BACKENDS)) {
             Endpoint at = written.value().endpoint();
             if (endpoints.claim(
                     new Endpoint(NodeLookup.lower(at.host()), at.port()),
-                    new Located<>(at, written.place(), written.path()))) {
+                    new ValueWithPosition<>(at, written.place(), written.path()))) {
                 backends.add(
                         backend(new BackendId(service.name().value(), at), written.value(), tls, check, wire, lookup));
             }
@@ -216,12 +216,12 @@ public final class RegistryAssembler {
         return new Service(
                 service.name().value(),
                 service.section(),
-                keys.list(ServiceSchema.ALIASES).stream().map(Located::value).toList(),
+                keys.list(ServiceSchema.ALIASES).stream().map(ValueWithPosition::value).toList(),
                 service.boundPort(),
                 keys.value(ServiceSchema.BALANCE),
                 keys.get(ServiceSchema.CACHE),
                 new PrimarySettingsResolver(lookup, mistakes).source(keys, check, backends),
-                keys.list(ServiceSchema.DEPENDS_ON).stream().map(Located::value).toList(),
+                keys.list(ServiceSchema.DEPENDS_ON).stream().map(ValueWithPosition::value).toList(),
                 keys.list(MaintenanceSchema.KEY),
                 backends,
                 Optional.empty(),
@@ -236,8 +236,8 @@ public final class RegistryAssembler {
     }
 
     private Check check(RawService service, NodeLookup lookup) {
-        RawCheck own = service.keys().get(ServiceSchema.CHECK).orElse(RawCheck.NOTHING);
-        RawCheck all = RegistrySchema.inherited(defaults, service.section()).under(own);
+        DeclaredHealthCheck own = service.keys().get(ServiceSchema.CHECK).orElse(DeclaredHealthCheck.NOTHING);
+        DeclaredHealthCheck all = RegistrySchema.inherited(defaults, service.section()).under(own);
         CheckKind kind = all.kind().orElse(CheckKinds.of(service.section()));
         if (own.kind().isEmpty()) {
             own.refuseUnfit(kind, mistakes);
@@ -245,7 +245,7 @@ public final class RegistryAssembler {
         if (all.parts().isEmpty()) {
             return single(all, kind, service, lookup);
         }
-        RawCheck.Parts several = all.parts().get();
+        DeclaredHealthCheck.Parts several = all.parts().get();
         List<Check> parts = several.checks().stream()
                 .map(part -> part(all.ground(kind), part, service, lookup))
                 .toList();
@@ -261,8 +261,8 @@ public final class RegistryAssembler {
                 parts);
     }
 
-    private Check part(RawCheck ground, RawCheck written, RawService service, NodeLookup lookup) {
-        RawCheck whole = ground.under(written);
+    private Check part(DeclaredHealthCheck ground, DeclaredHealthCheck written, RawService service, NodeLookup lookup) {
+        DeclaredHealthCheck whole = ground.under(written);
         CheckKind kind = whole.kind().orElseThrow();
         if (written.kind().isEmpty()) {
             written.refuseUnfit(kind, mistakes);
@@ -270,7 +270,7 @@ public final class RegistryAssembler {
         return single(whole, kind, service, lookup);
     }
 
-    private Check single(RawCheck check, CheckKind kind, RawService service, NodeLookup lookup) {
+    private Check single(DeclaredHealthCheck check, CheckKind kind, RawService service, NodeLookup lookup) {
         Check made =
                 check.resolve(kind, service.name(), settings.healthChecks().schedule(), lookup::addressOf, mistakes);
         checkMemory.add(service, made);

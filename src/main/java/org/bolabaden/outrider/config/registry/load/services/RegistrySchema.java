@@ -6,19 +6,19 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
-import org.bolabaden.outrider.config.registry.load.checks.RawCheck;
-import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedSchema;
+import org.bolabaden.outrider.config.registry.load.checks.DeclaredHealthCheck;
+import org.bolabaden.outrider.config.registry.load.common.PolicyRestrictedValueSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
 import org.bolabaden.outrider.config.registry.yaml.DictionarySchema;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 
@@ -26,16 +26,16 @@ import org.bolabaden.outrider.config.registry.yaml.Schema;
 public final class RegistrySchema {
     private static final ScalarSchema<Integer> FORMAT = ScalarSchemas.wholeNumber("a version of this format", 1, 1);
     private static final Key<Integer> VERSION = Key.optional("version", FORMAT, "The version of the format: 1.");
-    public static final Key<List<Located<String>>> INCLUDE = Key.optional(
+    public static final Key<List<ValueWithPosition<String>>> INCLUDE = Key.optional(
             "include",
             new ListSchema<>(
                     IncludePattern.FORM.located(), 0, "a list of paths or globs such as [\"services.d/*.yaml\"]"),
             "More files with the same keys, relative to this one. `*`, `?`, `[]` and `**` are allowed.");
     static final Key<String> ADDRESS = Key.optional(
             "address",
-            PermissionCheckedSchema.host(ScalarSchemas.HOST),
+            PolicyRestrictedValueSchema.host(ScalarSchemas.HOST),
             "Where the node is reached, if not by its name.");
-    static final Key<List<DictionarySchema.Row<String, DecodedValues>>> NODES = Key.optional(
+    static final Key<List<DictionarySchema.Row<String, DecodedValueLookup>>> NODES = Key.optional(
             "nodes",
             new DictionarySchema<>(
                     ScalarSchemas.HOST,
@@ -46,15 +46,15 @@ public final class RegistrySchema {
                     "a mapping of nodes"),
             "The nodes: their names and addresses.");
 
-    private static final Key<RawCheck> CHECK =
+    private static final Key<DeclaredHealthCheck> CHECK =
             Key.optional("check", CheckSchema.FORM, "The keys that every check inherits.");
-    private static final Schema<RawCheck> OF_SECTION = FixedKeyMappingSchema.of(
-            "a mapping with check", List.of(CHECK), fields -> fields.get(CHECK).orElse(RawCheck.NOTHING));
-    private static final Key<RawCheck> OF_HTTP =
+    private static final Schema<DeclaredHealthCheck> OF_SECTION = FixedKeyMappingSchema.of(
+            "a mapping with check", List.of(CHECK), fields -> fields.get(CHECK).orElse(DeclaredHealthCheck.NOTHING));
+    private static final Key<DeclaredHealthCheck> OF_HTTP =
             Key.optional("http", OF_SECTION, "What http services inherit. Overrides the general defaults.");
-    private static final Key<RawCheck> OF_TCP =
+    private static final Key<DeclaredHealthCheck> OF_TCP =
             Key.optional("tcp", OF_SECTION, "What tcp services inherit. Overrides the general defaults.");
-    static final Key<DecodedValues> DEFAULTS = Key.optional(
+    static final Key<DecodedValueLookup> DEFAULTS = Key.optional(
             "defaults",
             FixedKeyMappingSchema.of(
                     "a mapping with check, http or tcp", List.of(CHECK, OF_HTTP, OF_TCP), fields -> fields),
@@ -65,11 +65,11 @@ public final class RegistrySchema {
             "Allow removing more than half of the services or backends. Without it such a change needs confirmation.");
     static final Key<DiscoverySchema.Written> DISCOVERY = Key.optional(
             "discovery", DiscoverySchema.OF_REGISTRY, "Rules for the services discovered from container labels.");
-    private static final Key<List<DictionarySchema.Row<String, DecodedValues>>> HTTP = Key.optional(
+    private static final Key<List<DictionarySchema.Row<String, DecodedValueLookup>>> HTTP = Key.optional(
             "http",
             new DictionarySchema<>(SiteSchema.HOST, ServiceSchema.HTTP, "a mapping of host names to services"),
             "Services that clients reach by host name.");
-    private static final Key<List<DictionarySchema.Row<String, DecodedValues>>> TCP = Key.optional(
+    private static final Key<List<DictionarySchema.Row<String, DecodedValueLookup>>> TCP = Key.optional(
             "tcp",
             new DictionarySchema<>(ServiceSchema.TCP_NAME, ServiceSchema.TCP, "a mapping of names to services"),
             "Services that clients reach by port.");
@@ -106,15 +106,15 @@ public final class RegistrySchema {
     private RegistrySchema() {}
 
     /** What the checks of a section's services inherit. */
-    static RawCheck inherited(DecodedValues defaults, ServicesYamlSection section) {
-        Key<RawCheck> own =
+    static DeclaredHealthCheck inherited(DecodedValueLookup defaults, ServicesYamlSection section) {
+        Key<DeclaredHealthCheck> own =
                 switch (section) {
                     case HTTP -> OF_HTTP;
                     case TCP -> OF_TCP;
                 };
         return defaults.get(CHECK)
-                .orElse(RawCheck.NOTHING)
-                .under(defaults.get(own).orElse(RawCheck.NOTHING));
+                .orElse(DeclaredHealthCheck.NOTHING)
+                .under(defaults.get(own).orElse(DeclaredHealthCheck.NOTHING));
     }
 
     private static Optional<RawRegistry> build(DecodedMapping fields) {
@@ -124,23 +124,23 @@ public final class RegistrySchema {
             RawService service = service(ServicesYamlSection.TCP, row);
             services.add(service);
             row.value()
-                    .located(PrimarySchema.READ_POOL)
+                    .located(RedisPrimarySchema.READ_POOL)
                     .flatMap(pool -> readPool(service, pool, fields.where().mistakes()))
                     .ifPresent(services::add);
         });
         return Optional.of(new RawRegistry(fields, List.copyOf(services)));
     }
 
-    private static RawService service(ServicesYamlSection section, DictionarySchema.Row<String, DecodedValues> row) {
-        Located<String> name = row.name();
+    private static RawService service(ServicesYamlSection section, DictionarySchema.Row<String, DecodedValueLookup> row) {
+        ValueWithPosition<String> name = row.name();
         // A wildcard cannot be a name in HAProxy, a metric or a URL. So it becomes the service's host, and the service
         // is named after an example host that matches it.
-        DecodedValues keys = name.value().contains("*")
-                ? DecodedValues.of(SiteSchema.HOSTS, new Located<>(List.of(name), name.place(), name.path()))
+        DecodedValueLookup keys = name.value().contains("*")
+                ? DecodedValueLookup.of(SiteSchema.HOSTS, new ValueWithPosition<>(List.of(name), name.place(), name.path()))
                         .under(row.value())
                 : row.value().detached();
         return new RawService(
-                new Located<>(new ServiceName(HostPattern.sample(name.value())), name.place(), name.path()),
+                new ValueWithPosition<>(new ServiceName(HostPattern.sample(name.value())), name.place(), name.path()),
                 section,
                 row.value().located(ServiceSchema.PORT),
                 keys,
@@ -148,7 +148,7 @@ public final class RegistrySchema {
     }
 
     private static Optional<RawService> readPool(
-            RawService service, Located<DecodedValues> pool, ErrorCollector mistakes) {
+            RawService service, ValueWithPosition<DecodedValueLookup> pool, ErrorCollector mistakes) {
         ServiceName primary = service.name().value();
         String name = primary.value() + ENDING;
         if (ServiceSchema.TCP_NAME.parse(name).isEmpty()) {
@@ -159,10 +159,10 @@ public final class RegistrySchema {
             return Optional.empty();
         }
         return Optional.of(new RawService(
-                new Located<>(new ServiceName(name), pool.place(), pool.path()),
+                new ValueWithPosition<>(new ServiceName(name), pool.place(), pool.path()),
                 ServicesYamlSection.TCP,
-                pool.value().located(PrimarySchema.PORT),
+                pool.value().located(RedisPrimarySchema.PORT),
                 service.keys(),
-                Optional.of(new RawService.ReadsOf(primary, pool.value().get(PrimarySchema.MAX_LAG)))));
+                Optional.of(new RawService.ReadsOf(primary, pool.value().get(RedisPrimarySchema.MAX_LAG)))));
     }
 }

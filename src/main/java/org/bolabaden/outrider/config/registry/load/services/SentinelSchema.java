@@ -11,16 +11,16 @@ import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.load.checks.RedisCheckSchema;
 import org.bolabaden.outrider.config.registry.load.checks.TlsOptionsSchema;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
-import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedSchema;
+import org.bolabaden.outrider.config.registry.load.common.PolicyRestrictedValueSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
 import org.bolabaden.outrider.config.registry.yaml.DuplicateNameChecker;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
@@ -32,10 +32,10 @@ final class SentinelSchema {
             ScalarSchemas.matching(
                     "the name of a Sentinel master", "letters, digits, '.', '-' and '_'", "[A-Za-z0-9._-]{1,128}"),
             "The master name in the Sentinels' configuration.");
-    private static final Key<List<Located<Endpoint>>> SENTINELS = Key.required(
+    private static final Key<List<ValueWithPosition<Endpoint>>> SENTINELS = Key.required(
             "sentinels",
             new ListSchema<>(
-                    new PermissionCheckedSchema<>(
+                    new PolicyRestrictedValueSchema<>(
                                     ScalarSchemas.ENDPOINT, (limits, sentinel) -> limits.ofHost(sentinel.host()))
                             .located(),
                     1,
@@ -71,7 +71,7 @@ final class SentinelSchema {
             "Take the primary out when no majority of the sentinels has answered for this long. Default: never. See"
                     + " docs/reference/services.md#redis first.");
 
-    static final FixedKeyMappingSchema<DecodedValues> FORM = FixedKeyMappingSchema.checked(
+    static final FixedKeyMappingSchema<DecodedValueLookup> FORM = FixedKeyMappingSchema.checked(
             "a mapping with master and sentinels",
             List.of(
                     MASTER,
@@ -87,7 +87,7 @@ final class SentinelSchema {
 
     private SentinelSchema() {}
 
-    private static Optional<DecodedValues> verified(DecodedMapping fields) {
+    private static Optional<DecodedValueLookup> verified(DecodedMapping fields) {
         if (!fields.has(PASSWORD_FILE)) {
             refuseUser(USER, "password-file", fields);
             if (!fields.has(SENTINEL_PASSWORD_FILE)) {
@@ -106,7 +106,7 @@ final class SentinelSchema {
     }
 
     /** Builds the Sentinel settings, once the addresses of the nodes are known. */
-    static SentinelSettings resolve(DecodedValues written, NodeLookup nodes, ErrorCollector mistakes) {
+    static SentinelSettings resolve(DecodedValueLookup written, NodeLookup nodes, ErrorCollector mistakes) {
         Optional<String> own = written.get(SENTINEL_USER);
         Optional<LoginCredentials> redis =
                 written.get(PASSWORD_FILE).map(file -> new LoginCredentials(written.get(USER), file));
@@ -131,10 +131,10 @@ final class SentinelSchema {
      * count twice in every majority.
      */
     private static List<Endpoint> reached(
-            List<Located<Endpoint>> sentinels, NodeLookup nodes, ErrorCollector mistakes) {
+            List<ValueWithPosition<Endpoint>> sentinels, NodeLookup nodes, ErrorCollector mistakes) {
         DuplicateNameChecker once = new DuplicateNameChecker("duplicate sentinel", mistakes);
         List<Endpoint> reached = new ArrayList<>();
-        for (Located<Endpoint> written : sentinels) {
+        for (ValueWithPosition<Endpoint> written : sentinels) {
             Endpoint at = written.value();
             Endpoint target = new Endpoint(nodes.addressOf(at.host()), at.port());
             once.claim(new Endpoint(NodeLookup.lower(target.host()), target.port()), written);

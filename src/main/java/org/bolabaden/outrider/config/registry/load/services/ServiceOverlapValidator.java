@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
 import org.bolabaden.outrider.config.registry.yaml.DuplicateNameChecker;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
-import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 
 /**
  * Checks that each request and each connection matches only one service, and that services which share a host or a port
@@ -65,8 +65,8 @@ final class ServiceOverlapValidator {
      * @param partly the names of services that do not serve the whole host of the same name
      */
     private void claimHosts(RawService service, Set<String> partly) {
-        BiConsumer<String, Located<?>> whole = (host, by) -> (partly.contains(host) ? hosts : names).claim(host, by);
-        DecodedValues keys = service.keys();
+        BiConsumer<String, ValueWithPosition<?>> whole = (host, by) -> (partly.contains(host) ? hosts : names).claim(host, by);
+        DecodedValueLookup keys = service.keys();
         Stream.concat(keys.list(SiteSchema.HOSTS).stream(), keys.list(ServiceSchema.ALIASES).stream())
                 .forEach(host -> {
                     claimPaths(service, NodeLookup.lower(host.value()), host);
@@ -78,17 +78,17 @@ final class ServiceOverlapValidator {
                 .ifPresent(all -> all.value().keySet().stream()
                         .filter(from -> !from.startsWith("/"))
                         .filter(from -> keys.list(ServiceSchema.ALIASES).stream()
-                                .map(Located::value)
+                                .map(ValueWithPosition::value)
                                 .noneMatch(from::equalsIgnoreCase))
-                        .forEach(from -> whole.accept(from, new Located<>(from, all.place(), all.path()))));
+                        .forEach(from -> whole.accept(from, new ValueWithPosition<>(from, all.place(), all.path()))));
     }
 
-    private void claimPaths(RawService service, String host, Located<?> by) {
+    private void claimPaths(RawService service, String host, ValueWithPosition<?> by) {
         SiteSchema.paths(service.keys()).forEach(path -> paths.claim(host + path, by));
     }
 
-    private void claimPort(RawService service, Located<Integer> port) {
-        List<Located<String>> asked = service.keys().list(SiteSchema.SNI);
+    private void claimPort(RawService service, ValueWithPosition<Integer> port) {
+        List<ValueWithPosition<String>> asked = service.keys().list(SiteSchema.SNI);
         if (asked.isEmpty()) {
             ports.claim(port.value(), port);
         }
@@ -99,7 +99,7 @@ final class ServiceOverlapValidator {
      * Requires equal settings for what a proxy does before it knows the service: the addresses and the PROXY protocol of a shared port,
      * and TLS options on a shared host.
      */
-    void agree(Service service, Located<?> at) {
+    void agree(Service service, ValueWithPosition<?> at) {
         if (service.port().isPresent()) {
             agree(
                     service,
@@ -118,7 +118,7 @@ final class ServiceOverlapValidator {
             Service service,
             Object place,
             Function<Site.Entrance, Object> value,
-            Located<?> at,
+            ValueWithPosition<?> at,
             String shared,
             String key) {
         Service other = first.computeIfAbsent(place, free -> service);

@@ -8,19 +8,19 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.CachePolicy;
 import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
-import org.bolabaden.outrider.config.registry.load.checks.RawCheck;
-import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedSchema;
+import org.bolabaden.outrider.config.registry.load.checks.DeclaredHealthCheck;
+import org.bolabaden.outrider.config.registry.load.common.PolicyRestrictedValueSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.common.TraefikNameSchemas;
 import org.bolabaden.outrider.config.registry.load.services.BackendSchema.RawBackend;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 
@@ -35,23 +35,23 @@ final class ServiceSchema {
             "1 to " + LONGEST_NAME + " letters, digits, dots, hyphens or underscores",
             "[A-Za-z0-9][A-Za-z0-9._-]{0," + (LONGEST_NAME - 1) + "}");
 
-    private static final Schema<List<Located<RawBackend>>> SOME_BACKENDS = new ListSchema<>(
-            new PermissionCheckedSchema<>(
+    private static final Schema<List<ValueWithPosition<RawBackend>>> SOME_BACKENDS = new ListSchema<>(
+            new PolicyRestrictedValueSchema<>(
                             BackendSchema.FORM,
                             (limits, backend) ->
                                     limits.ofHost(backend.endpoint().host()))
                     .located(),
             1,
             "a list of at least one backend");
-    static final Key<List<Located<RawBackend>>> BACKENDS = Key.optional(
+    static final Key<List<ValueWithPosition<RawBackend>>> BACKENDS = Key.optional(
             "backends",
             SOME_BACKENDS,
             "Where the service runs. Backends on this node serve first. Required, except with haproxy.follow.");
-    private static final Key<List<Located<RawBackend>>> HTTP_BACKENDS = Key.optional(
+    private static final Key<List<ValueWithPosition<RawBackend>>> HTTP_BACKENDS = Key.optional(
             "backends",
             SOME_BACKENDS,
             "Where the service runs. Default: where [labels](labels.md) say; the service may then have only check, balance, maintenance and nodes.");
-    static final Key<List<Located<String>>> NODES = Key.optional(
+    static final Key<List<ValueWithPosition<String>>> NODES = Key.optional(
             "nodes",
             new ListSchema<>(ScalarSchemas.HOST.located(), 1, "a list of nodes"),
             "For a service without backends: the only nodes whose containers may serve it.");
@@ -60,9 +60,9 @@ final class ServiceSchema {
                     ScalarSchemas.word("a load-balancing algorithm", BalanceAlgorithm.class),
                     "How new requests or sessions are spread.")
             .byDefault(BalanceAlgorithm.ROUNDROBIN, BalanceAlgorithm.ROUNDROBIN.key());
-    static final Key<RawCheck> CHECK =
+    static final Key<DeclaredHealthCheck> CHECK =
             Key.optional("check", CheckSchema.FORM, "How the backends are checked. What is left out is inherited.");
-    static final Key<List<Located<String>>> ALIASES = Key.optional(
+    static final Key<List<ValueWithPosition<String>>> ALIASES = Key.optional(
             "aliases",
             new ListSchema<>(SiteSchema.HOST.located(), 0, "a list of host names"),
             "More host names of the service.");
@@ -92,12 +92,12 @@ final class ServiceSchema {
             "The check tests for a role, so a backend that responds but fails it is a"
                     + " [standby](services.md#standbys). Default: inferred from the check.");
 
-    static final Key<List<Located<ServiceName>>> DEPENDS_ON = Key.optional(
+    static final Key<List<ValueWithPosition<ServiceName>>> DEPENDS_ON = Key.optional(
             "depends_on",
             new ListSchema<>(TCP_NAME.map(ServiceName::new).located(), 0, "a list of services"),
             "Services that this one needs. While one of them is down, warnings about this one are muted.");
 
-    static final FixedKeyMappingSchema<DecodedValues> HTTP = FixedKeyMappingSchema.<DecodedValues>checked(
+    static final FixedKeyMappingSchema<DecodedValueLookup> HTTP = FixedKeyMappingSchema.<DecodedValueLookup>checked(
                     "a mapping with backends",
                     with(SiteSchema.OF_HTTP, HTTP_BACKENDS, ALIASES, CACHE, MIDDLEWARES, NODES),
                     ServiceSchema::http)
@@ -114,21 +114,21 @@ final class ServiceSchema {
                     "applies to all http services of a node, expected it under haproxy in watcher.yaml, or"
                             + " proxyProtocol at Traefik's entry point"));
 
-    static final FixedKeyMappingSchema<DecodedValues> TCP = FixedKeyMappingSchema.<DecodedValues>checked(
+    static final FixedKeyMappingSchema<DecodedValueLookup> TCP = FixedKeyMappingSchema.<DecodedValueLookup>checked(
                     "a mapping with port and backends",
                     with(
                             SiteSchema.OF_TCP,
                             BACKENDS,
                             PORT,
-                            PrimarySchema.SENTINEL,
-                            PrimarySchema.PRIMARY,
-                            PrimarySchema.READ_POOL),
+                            RedisPrimarySchema.SENTINEL,
+                            RedisPrimarySchema.PRIMARY,
+                            RedisPrimarySchema.READ_POOL),
                     fields -> {
                         if (fields.has(BACKENDS) && !fields.has(PORT)) {
                             fields.error(
                                     "'port' is missing, expected " + PORT.form().expected());
                         }
-                        PrimarySchema.verify(fields);
+                        RedisPrimarySchema.verify(fields);
                         return Optional.of(fields);
                     })
             .refusing(Map.of(
@@ -160,7 +160,7 @@ final class ServiceSchema {
                 .toList();
     }
 
-    private static Optional<DecodedValues> http(DecodedMapping fields) {
+    private static Optional<DecodedValueLookup> http(DecodedMapping fields) {
         if (fields.has(BACKENDS)) {
             fields.error(NODES, "cannot be combined with 'backends', expected one of the two");
         } else {

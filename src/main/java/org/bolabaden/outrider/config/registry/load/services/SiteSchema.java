@@ -12,17 +12,17 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
-import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedSchema;
+import org.bolabaden.outrider.config.registry.load.common.PolicyRestrictedValueSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.common.TraefikNameSchemas;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValues;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
 import org.bolabaden.outrider.config.registry.yaml.DictionarySchema;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 
@@ -41,12 +41,12 @@ public final class SiteSchema {
     // A path may have no character that a URL encodes or that is syntax in a proxy's configuration, and no segment of
     // only dots.
     private static final String PATH = "(?!.*//)(?!.*/\\.+(/|$))/[A-Za-z0-9._~@:=+/-]{0,255}";
-    private static final Schema<List<Located<String>>> SOME_HOSTS =
+    private static final Schema<List<ValueWithPosition<String>>> SOME_HOSTS =
             new ListSchema<>(HOST.located(), 1, "a list of at least one host name");
 
-    static final Key<List<Located<String>>> HOSTS = Key.optional(
+    static final Key<List<ValueWithPosition<String>>> HOSTS = Key.optional(
             "hosts", SOME_HOSTS, "The host names that the service matches. Default: the service's own name.");
-    static final Key<List<Located<String>>> SNI = Key.optional(
+    static final Key<List<ValueWithPosition<String>>> SNI = Key.optional(
             "sni",
             SOME_HOSTS,
             "The TLS server names (SNI) that this service matches, if several services share" + " its port.");
@@ -119,7 +119,7 @@ public final class SiteSchema {
     private static final Key<List<Path>> ERROR_PAGES = Key.optional(
             "error_pages",
             new ListSchema<>(
-                    PermissionCheckedSchema.file(FilePathSchemas.PLAIN_FORM), 1, "a list of files, such as [503.html]"),
+                    PolicyRestrictedValueSchema.file(FilePathSchemas.PLAIN_FORM), 1, "a list of files, such as [503.html]"),
             "Files that replace HAProxy's error pages, named by their status, such as 503.html. HAProxy only.");
 
     // An error page must be named after a status that HAProxy generates. This also keeps a registry from publishing any
@@ -136,7 +136,7 @@ public final class SiteSchema {
                     "[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}(@[a-z]{1,64})?"),
             "Traefik's TLS options.");
     private static final Key<Boolean> REQUIRED = ScalarSchemas.flag("required", true, "Redirect plain HTTP to HTTPS.");
-    static final Key<DecodedValues> HTTPS = Key.optional(
+    static final Key<DecodedValueLookup> HTTPS = Key.optional(
             "https",
             FixedKeyMappingSchema.of(
                     "a mapping with resolver, options or required",
@@ -145,7 +145,7 @@ public final class SiteSchema {
             "TLS towards clients.");
     private static final Key<Path> CERTIFICATE = Key.optional(
             "certificate",
-            PermissionCheckedSchema.file(FilePathSchemas.PLAIN_FORM),
+            PolicyRestrictedValueSchema.file(FilePathSchemas.PLAIN_FORM),
             "PEM file with a certificate and its key. With it, HAProxy terminates TLS for this service.");
     public static final Key<List<String>> ACCEPT_PROXY = Key.optional(
             "accept_proxy",
@@ -198,19 +198,19 @@ public final class SiteSchema {
     }
 
     /** Returns the paths of a service. An empty list means all paths. */
-    static List<String> paths(DecodedValues keys) {
+    static List<String> paths(DecodedValueLookup keys) {
         return keys.list(PATHS).contains("")
                 ? List.of()
                 : keys.list(PATHS).stream().distinct().toList();
     }
 
     /** Builds the site settings from a service's keys. */
-    static Site of(DecodedValues keys, NodeLookup lookup) {
-        DecodedValues https = keys.get(HTTPS).orElse(DecodedValues.NONE);
+    static Site of(DecodedValueLookup keys, NodeLookup lookup) {
+        DecodedValueLookup https = keys.get(HTTPS).orElse(DecodedValueLookup.NONE);
         Site site = new Site(
                 new Site.Reach(
                         keys.list(keys.has(SNI) ? SNI : HOSTS).stream()
-                                .map(Located::value)
+                                .map(ValueWithPosition::value)
                                 .toList(),
                         paths(keys)),
                 AccessControlSchema.of(keys, lookup),
@@ -235,7 +235,7 @@ public final class SiteSchema {
     }
 
     /** Reports keys of a service that do not go together. */
-    static void verify(Service service, DecodedValues keys, ErrorCollector mistakes) {
+    static void verify(Service service, DecodedValueLookup keys, ErrorCollector mistakes) {
         BiConsumer<Key<?>, String> refuse = (key, why) -> keys.located(key).ifPresent(at -> mistakes.add(at, why));
         Site site = service.site();
         if (site.changes().stripPath() && site.reach().paths().isEmpty()) {

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
@@ -41,7 +41,7 @@ final class DnsSchema {
             "provider",
             ScalarSchemas.word("a provider", List.of(CLOUDFLARE, RFC2136), word -> word),
             "Where the zone is: Cloudflare, or a name server that takes dynamic updates (RFC 2136).");
-    private static final Key<List<Located<String>>> NAMES = Key.required(
+    private static final Key<List<ValueWithPosition<String>>> NAMES = Key.required(
             "names",
             new ListSchema<>(
                     ScalarSchemas.matching(
@@ -197,7 +197,7 @@ final class DnsSchema {
         ErrorCollector mistakes = fields.where().mistakes();
         Optional<String> zone = fields.get(ZONE);
         Set<String> known = new LinkedHashSet<>();
-        for (Located<String> name : fields.list(NAMES)) {
+        for (ValueWithPosition<String> name : fields.list(NAMES)) {
             String shown = ConfigExcerptRedactor.name(name.value());
             if (!known.add(name.value())) {
                 mistakes.add(name, shown + " is listed twice, expected it once");

@@ -73,7 +73,7 @@ public final class NodeSettingsSchema {
             Key.optional("status_page", StatusPageSchema.FORM, "A public status page and badges. Default: none.");
     private static final Key<ServicesYamlPermissions> REGISTRY_MAY = Key.optional(
             "registry_may",
-            RegistryRightsSchema.FORM,
+            ServicesYamlPrivilegesSchema.FORM,
             "What services.yaml may do on this node besides naming services. Whatever is not listed is forbidden."
                     + " Default: everything.");
 

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
 import org.bolabaden.outrider.support.observe.AlarmType;
@@ -98,7 +98,7 @@ final class NotifySchema {
             "The maximum number of messages per hour; further ones are combined into one. Alerts for a site or node"
                     + " that is down are exempt.");
 
-    private static final FixedKeyMappingSchema<Located<NotificationReceiver>> RECEIVER = FixedKeyMappingSchema.checked(
+    private static final FixedKeyMappingSchema<ValueWithPosition<NotificationReceiver>> RECEIVER = FixedKeyMappingSchema.checked(
                     "a mapping such as {ntfy: {url: \"https://ntfy.sh/TOPIC\"}}",
                     Stream.of(
                                     List.of(NAME),
@@ -133,7 +133,7 @@ final class NotifySchema {
         return fields.has(WEBHOOK) ? Pace.WEBHOOK : Pace.DEFAULT;
     }
 
-    private static Optional<Located<NotificationReceiver>> build(DecodedMapping fields) {
+    private static Optional<ValueWithPosition<NotificationReceiver>> build(DecodedMapping fields) {
         Selection selection = new Selection(
                 fields.value(MIN_LEVEL), Set.copyOf(fields.list(EVENTS)), Set.copyOf(fields.list(SERVICES)));
         Pace usual = usualPace(fields);
@@ -145,11 +145,11 @@ final class NotifySchema {
         return TARGETS.stream()
                 .flatMap(key -> fields.get(key).stream())
                 .findFirst()
-                .map(to -> new Located<>(
+                .map(to -> new ValueWithPosition<>(
                         new NotificationReceiver(
                                 fields.get(NAME).orElse(to.kind()), to, fields.get(CA), selection, pace),
                         fields.located(NAME)
-                                .map(Located::place)
+                                .map(ValueWithPosition::place)
                                 .orElse(fields.mapping().place()),
                         fields.where().path()));
     }
@@ -158,7 +158,7 @@ final class NotifySchema {
      * Refuses an unknown event name. A misspelt name would never match, and the missing notifications would go
      * unnoticed.
      */
-    private static Optional<String> event(Located<String> name, DecodeContext where) {
+    private static Optional<String> event(ValueWithPosition<String> name, DecodeContext where) {
         List<String> known = Stream.concat(
                         EventNames.ALL.stream(), Stream.of(AlarmType.values()).map(AlarmType::word))
                 .toList();
@@ -174,7 +174,7 @@ final class NotifySchema {
 
     /** Returns the receivers, and reports any two that have the same name. */
     private static Optional<List<NotificationReceiver>> distinct(
-            Located<List<Located<NotificationReceiver>>> written, DecodeContext where) {
+            ValueWithPosition<List<ValueWithPosition<NotificationReceiver>>> written, DecodeContext where) {
         Set<String> names = new HashSet<>();
         written.value().stream()
                 .filter(receiver -> !names.add(receiver.value().name()))
@@ -185,6 +185,6 @@ final class NotifySchema {
                                         + ConfigExcerptRedactor.name(
                                                 second.value().name())
                                         + " too, expected a 'name' of its own"));
-        return Optional.of(written.value().stream().map(Located::value).toList());
+        return Optional.of(written.value().stream().map(ValueWithPosition::value).toList());
     }
 }

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.load.checks.TlsOptionsSchema;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.common.UrlSchemas;
-import org.bolabaden.outrider.config.registry.settings.SharedStoreSettings;
+import org.bolabaden.outrider.config.registry.settings.PeerStateStoreSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.secret.LoginCredentials;
 
 /** Describes {@code peers.redis} and {@code peers.etcd}. */
 public final class PeerStoreSchema {
-    public static final SharedStoreSettings.Redis REDIS_DEFAULT = new SharedStoreSettings.Redis(
+    public static final PeerStateStoreSettings.Redis REDIS_DEFAULT = new PeerStateStoreSettings.Redis(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
@@ -28,7 +28,7 @@ public final class PeerStoreSchema {
             Optional.empty(),
             false,
             "outrider:");
-    static final SharedStoreSettings.Etcd ETCD_DEFAULT = new SharedStoreSettings.Etcd(
+    static final PeerStateStoreSettings.Etcd ETCD_DEFAULT = new PeerStateStoreSettings.Etcd(
             List.of(URI.create("http://127.0.0.1:2379")),
             Optional.empty(),
             Optional.empty(),
@@ -69,19 +69,19 @@ public final class PeerStoreSchema {
     private static final Key<String> ETCD_PREFIX =
             Key.optional("prefix", PREFIX_FORM, ETCD_DEFAULT.prefix(), "The prefix of all keys.");
 
-    static final Key<SharedStoreSettings.Redis> REDIS = Key.optional(
+    static final Key<PeerStateStoreSettings.Redis> REDIS = Key.optional(
             "redis",
             FixedKeyMappingSchema.of(
                     "a mapping such as {service: redis-main}",
                     List.of(SERVICE, ADDRESS, USER, PASSWORD, CA, CERTIFICATE, KEY, TLS, REDIS_PREFIX),
                     PeerStoreSchema::redis),
             "The Redis connection for `via: redis`.");
-    static final Key<SharedStoreSettings.Etcd> ETCD = Key.optional(
+    static final Key<PeerStateStoreSettings.Etcd> ETCD = Key.optional(
             "etcd",
             FixedKeyMappingSchema.of(
                     "a mapping such as {endpoints: [\"http://10.8.0.1:2379\"]}",
                     List.of(ENDPOINTS, USER, PASSWORD, CA, CERTIFICATE, KEY, ETCD_PREFIX),
-                    fields -> new SharedStoreSettings.Etcd(
+                    fields -> new PeerStateStoreSettings.Etcd(
                             fields.get(ENDPOINTS)
                                     .filter(list -> !list.isEmpty())
                                     .orElse(ETCD_DEFAULT.endpoints()),
@@ -93,11 +93,11 @@ public final class PeerStoreSchema {
 
     private PeerStoreSchema() {}
 
-    private static SharedStoreSettings.Redis redis(DecodedMapping fields) {
+    private static PeerStateStoreSettings.Redis redis(DecodedMapping fields) {
         if (fields.has(SERVICE) && fields.has(ADDRESS)) {
             fields.error("has both 'service' and 'address', expected one of them");
         }
-        return new SharedStoreSettings.Redis(
+        return new PeerStateStoreSettings.Redis(
                 fields.get(SERVICE),
                 fields.get(ADDRESS),
                 login(fields),

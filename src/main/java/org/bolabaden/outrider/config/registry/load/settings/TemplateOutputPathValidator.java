@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.DuplicateNameChecker;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
-import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ public final class TemplateOutputPathValidator {
         for (int i = 0; i < templates.size(); i++) {
             String key = "templates[" + i + "].output";
             path(templates.get(i), "output").ifPresent(written -> {
-                Located<Path> output = new Located<>(written.value(), written.place(), key);
+                ValueWithPosition<Path> output = new ValueWithPosition<>(written.value(), written.place(), key);
                 Path file = absolute(directory, output.value());
                 outputs.claim(file, output);
                 if (read.contains(file)) {
@@ -53,19 +53,19 @@ public final class TemplateOutputPathValidator {
      * includes are not known here.
      */
     private static Set<Path> read(Yaml watcher, List<Yaml> templates, Path directory) {
-        Path source = path(watcher, "source").map(Located::value).orElse(Path.of("services.yaml"));
+        Path source = path(watcher, "source").map(ValueWithPosition::value).orElse(Path.of("services.yaml"));
         Stream<Path> inputs = templates.stream()
                 .flatMap(template -> path(template, "input").stream())
-                .map(Located::value)
+                .map(ValueWithPosition::value)
                 .filter(input -> !input.toString().startsWith(NodeSettings.Template.BUILTIN));
         return Stream.concat(Stream.of(Path.of("watcher.yaml"), source), inputs)
                 .map(file -> absolute(directory, file))
                 .collect(Collectors.toSet());
     }
 
-    private static Optional<Located<Path>> path(Yaml mapping, String key) {
+    private static Optional<ValueWithPosition<Path>> path(Yaml mapping, String key) {
         return value(mapping, key) instanceof Yaml.Scalar text
-                ? FilePathSchemas.WRITTEN.parse(text.text()).map(path -> new Located<>(path, text.place(), key))
+                ? FilePathSchemas.WRITTEN.parse(text.text()).map(path -> new ValueWithPosition<>(path, text.place(), key))
                 : Optional.empty();
     }
 

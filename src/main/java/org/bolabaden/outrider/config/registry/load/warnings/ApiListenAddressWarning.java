@@ -6,7 +6,7 @@ import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.values.Loopback;
+import org.bolabaden.outrider.config.registry.values.LoopbackHostMatcher;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -40,6 +40,6 @@ public final class ApiListenAddressWarning {
     }
 
     private static boolean isLoopback(String host) {
-        return HostName.isAddress(host) ? InetAddress.ofLiteral(host).isLoopbackAddress() : Loopback.has(host);
+        return HostName.isAddress(host) ? InetAddress.ofLiteral(host).isLoopbackAddress() : LoopbackHostMatcher.has(host);
     }
 }

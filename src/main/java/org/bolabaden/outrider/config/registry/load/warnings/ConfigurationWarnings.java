@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
-import org.bolabaden.outrider.config.registry.settings.SharedStoreSettings;
+import org.bolabaden.outrider.config.registry.settings.PeerStateStoreSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 
@@ -115,8 +115,8 @@ public final class ConfigurationWarnings {
                                 + registry.services().keySet()));
     }
 
-    private void check(SharedStoreSettings store, Registry registry) {
-        if (!(store instanceof SharedStoreSettings.Redis redis)
+    private void check(PeerStateStoreSettings store, Registry registry) {
+        if (!(store instanceof PeerStateStoreSettings.Redis redis)
                 || redis.address().isPresent()) {
             return;
         }

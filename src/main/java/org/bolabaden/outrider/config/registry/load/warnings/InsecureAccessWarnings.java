@@ -15,9 +15,9 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.settings.HaproxySchema;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
-import org.bolabaden.outrider.config.registry.values.Loopback;
+import org.bolabaden.outrider.config.registry.values.LoopbackHostMatcher;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.secret.UntrustedWriters;
+import org.bolabaden.outrider.support.secret.UnsafeFileWriteAccess;
 
 /**
  * Warns of settings and files that give access to too many people. Each warning names the setting, who can do what, and
@@ -116,7 +116,7 @@ public final class InsecureAccessWarnings {
 
     private boolean isReachedByOthers() {
         String host = settings.api().listen().host();
-        return HostName.isAddress(host) ? !InetAddress.ofLiteral(host).isLoopbackAddress() : !Loopback.has(host);
+        return HostName.isAddress(host) ? !InetAddress.ofLiteral(host).isLoopbackAddress() : !LoopbackHostMatcher.has(host);
     }
 
     /**
@@ -129,7 +129,7 @@ public final class InsecureAccessWarnings {
             NodeSettings settings,
             Registry registry,
             Collection<Path> files,
-            Function<Path, Optional<UntrustedWriters>> writers) {
+            Function<Path, Optional<UnsafeFileWriteAccess>> writers) {
         InsecureAccessWarnings advice = new InsecureAccessWarnings(settings);
         Set<Path> reported = new HashSet<>();
         Look look = (setting, path, consequence) -> writers.apply(path)

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
-import org.bolabaden.outrider.config.registry.settings.SharedStoreSettings;
+import org.bolabaden.outrider.config.registry.settings.PeerStateStoreSettings;
 import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
@@ -43,8 +43,8 @@ public final class SecretPaths {
         return Collections.unmodifiableMap(found.paths);
     }
 
-    private void look(SharedStoreSettings store) {
-        String path = "peers." + (store instanceof SharedStoreSettings.Etcd ? "etcd" : "redis");
+    private void look(PeerStateStoreSettings store) {
+        String path = "peers." + (store instanceof PeerStateStoreSettings.Etcd ? "etcd" : "redis");
         add(path + ".password_file", store.login().map(LoginCredentials::passwordFile));
         add(path + ".key", store.credentials().map(HealthCheckTlsSettings.Credentials::key));
     }

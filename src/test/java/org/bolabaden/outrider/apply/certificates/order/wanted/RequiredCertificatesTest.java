@@ -16,8 +16,8 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.routing.names.RequestedHostPort;
-import org.bolabaden.outrider.fleet.routing.names.RequestedHostPortTable;
+import org.bolabaden.outrider.fleet.routing.names.RequestedHostOrPort;
+import org.bolabaden.outrider.fleet.routing.names.RequestedHostsAndPorts;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,7 @@ class RequiredCertificatesTest {
     @TempDir
     Path directory;
 
-    private RequestedHostPortTable table = RequestedHostPortTable.EMPTY;
+    private RequestedHostsAndPorts table = RequestedHostsAndPorts.EMPTY;
     private TraefikConfig traefik = TraefikConfig.EMPTY;
     private boolean dnsFails;
 
@@ -124,15 +124,15 @@ class RequiredCertificatesTest {
                     store: {rule: 'HostSNI(`store.example.net`)', service: app, tls: {}}
                     vault: {rule: 'HostSNI(`vault.example.net`)', service: app, tls: {passthrough: true}}
                 """);
-        table = new RequestedHostPortTable(List.of(
-                row("node1", "home", 443, RequestedHostPort.Source.HTTP_ROUTER),
-                row("node1", "plain", 80, RequestedHostPort.Source.HTTP_ROUTER),
-                row("node1", "resolved", 8443, RequestedHostPort.Source.HTTP_ROUTER),
-                row("node1", "inner", 8443, RequestedHostPort.Source.HTTP_ROUTER),
-                row("node1", "store", 6380, RequestedHostPort.Source.TCP_ROUTER),
-                row("node1", "vault", 443, RequestedHostPort.Source.TCP_ROUTER),
-                row("node1", "san", 443, RequestedHostPort.Source.TLS_DOMAINS),
-                row("node2", "theirs", 443, RequestedHostPort.Source.HTTP_ROUTER)));
+        table = new RequestedHostsAndPorts(List.of(
+                row("node1", "home", 443, RequestedHostOrPort.Source.HTTP_ROUTER),
+                row("node1", "plain", 80, RequestedHostOrPort.Source.HTTP_ROUTER),
+                row("node1", "resolved", 8443, RequestedHostOrPort.Source.HTTP_ROUTER),
+                row("node1", "inner", 8443, RequestedHostOrPort.Source.HTTP_ROUTER),
+                row("node1", "store", 6380, RequestedHostOrPort.Source.TCP_ROUTER),
+                row("node1", "vault", 443, RequestedHostOrPort.Source.TCP_ROUTER),
+                row("node1", "san", 443, RequestedHostOrPort.Source.TLS_DOMAINS),
+                row("node2", "theirs", 443, RequestedHostOrPort.Source.HTTP_ROUTER)));
 
         assertThat(wanted("", "http: {}"))
                 .containsExactly(
@@ -142,8 +142,8 @@ class RequiredCertificatesTest {
                         "store.example.net by HTTP");
     }
 
-    private static RequestedHostPort row(String node, String router, int port, RequestedHostPort.Source source) {
-        return new RequestedHostPort(
+    private static RequestedHostOrPort row(String node, String router, int port, RequestedHostOrPort.Source source) {
+        return new RequestedHostOrPort(
                 router + ".example.net",
                 port,
                 source,

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSetting
 import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
-import org.bolabaden.outrider.config.registry.settings.SharedStoreSettings;
+import org.bolabaden.outrider.config.registry.settings.PeerStateStoreSettings;
 import org.bolabaden.outrider.config.registry.values.Percent;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -362,7 +362,7 @@ class NodeSettingsLoadTest {
 
         assertThat(peers.observers()).isEqualTo(5);
         assertThat(peers.store())
-                .contains(new SharedStoreSettings.Etcd(
+                .contains(new PeerStateStoreSettings.Etcd(
                         List.of(URI.create("https://n1:2379"), URI.create("https://n2:2379")),
                         Optional.of(new LoginCredentials(Optional.of("outrider"), directory.resolve("word"))),
                         Optional.empty(),

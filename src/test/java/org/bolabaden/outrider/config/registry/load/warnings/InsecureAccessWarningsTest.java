@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.support.secret.UntrustedWriters;
+import org.bolabaden.outrider.support.secret.UnsafeFileWriteAccess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,7 +78,7 @@ class InsecureAccessWarningsTest {
         ConfigurationFiles files = new ConfigurationFiles(directory)
                 .with("watcher.yaml", "api: {token_file: /srv/secrets/token}", "state_dir: /srv/state")
                 .with("services.yaml", "version: 1");
-        UntrustedWriters open = new UntrustedWriters(Path.of("/srv"), "everybody on this machine", "chmod o-w /srv");
+        UnsafeFileWriteAccess open = new UnsafeFileWriteAccess(Path.of("/srv"), "everybody on this machine", "chmod o-w /srv");
 
         List<String> lines = InsecureAccessWarnings.ofFiles(
                 files.read().settings(),

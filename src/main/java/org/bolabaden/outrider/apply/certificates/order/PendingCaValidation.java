@@ -1,0 +1,71 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import org.bolabaden.outrider.apply.certificates.order.acme.AcmeOrder;
+import org.bolabaden.outrider.apply.certificates.order.acme.ChallengeSolver;
+import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
+
+/**
+ * The two waits of a placed order, on a thread of their own: until the answers are visible, and until the authority has decided. They take
+ * minutes for a name that fails. The thread changes nothing in DNS or in this node's state.
+ */
+final class PendingCaValidation {
+    private final AcmeOrder order;
+    private final ChallengeSolver answers;
+    private final long began = System.nanoTime();
+    private final FutureTask<Optional<OrderException>> task = new FutureTask<>(this::validate);
+
+    PendingCaValidation(AcmeOrder order, ChallengeSolver answers) {
+        this.order = order;
+        this.answers = answers;
+    }
+
+    void start(Runnable ended) {
+        // A lookup in DNS would block the carrier of a virtual thread.
+        Thread.ofPlatform().name("certificate-validation").daemon().start(() -> {
+            task.run();
+            ended.run();
+        });
+    }
+
+    private Optional<OrderException> validate() throws InterruptedException {
+        try {
+            answers.awaitVisible();
+            order.validate();
+            return Optional.empty();
+        } catch (OrderException refusal) {
+            return Optional.of(refusal);
+        }
+    }
+
+    boolean hasEnded() {
+        return task.isDone();
+    }
+
+    /** Returns the order once this has ended, or throws the failure of its challenges. */
+    AcmeOrder validated() throws OrderException {
+        if (task.state() == Future.State.FAILED) {
+            throw new IllegalStateException("the validation failed", task.exceptionNow());
+        }
+        Optional<OrderException> refusal = task.resultNow();
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
+        return order;
+    }
+
+    ChallengeSolver answers() {
+        return answers;
+    }
+
+    Duration age() {
+        return Duration.ofNanos(System.nanoTime() - began);
+    }
+
+    void cancel() {
+        task.cancel(true);
+    }
+}

@@ -1,0 +1,119 @@
+package org.bolabaden.outrider.apply.haproxy.follow;
+
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
+import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.Layer7CheckFailure;
+import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.health.followed.HaproxyServerReport;
+import org.bolabaden.outrider.health.standby.RoleCheckRecognizer;
+
+/** Translates what HAProxy's socket shows of a server into a {@link HaproxyServerReport}. Pure. */
+record HaproxyServerReportFactory(ActualState actual, HaproxyCheckTimings checks) {
+    /** Returns the server's report. The last one stays while a running check or a reload hides its details. */
+    Optional<HaproxyServerReport> of(ServerRef ref, Optional<HaproxyServerReport> last) {
+        return actual.server(ref).map(server -> {
+            HaproxyServerReport now = of(server);
+            boolean reloaded =
+                    now.state() == HaproxyServerReport.State.UP && now.answer() == HaproxyServerReport.Answer.PENDING;
+            return last.filter(known -> reloaded
+                            ? known.isCheckedDown()
+                            : known.state() == now.state() && known.said().equals(now.said()) && isVague(server))
+                    .orElse(now);
+        });
+    }
+
+    private boolean isVague(ServerState server) {
+        return Optional.ofNullable(actual.serverStats().get(checked(server).ref()))
+                .flatMap(ProxyStats::failure)
+                .filter(Layer7CheckFailure::vague)
+                .isPresent();
+    }
+
+    private HaproxyServerReport of(ServerState server) {
+        ServerState checked = checked(server);
+        ProxyStats row = actual.serverStats().get(checked.ref());
+        if (row == null || !checked.checkEnabled()) {
+            return new HaproxyServerReport(
+                    state(server), HaproxyServerReport.Answer.UNCHECKED, HaproxyServerReport.Question.HEALTH, "");
+        }
+        HaproxyServerReport.Answer answer =
+                server.inMaintenance() ? HaproxyServerReport.Answer.PENDING : answer(checked, row);
+        return new HaproxyServerReport(
+                state(server),
+                answer,
+                question(checked, row),
+                answer.fails() ? row.checkSaid().replace("* ", "") : "",
+                checks.of(checked.ref(), actual));
+    }
+
+    /** Returns the server whose check counts for this one: the one that it tracks, or itself. */
+    private ServerState checked(ServerState server) {
+        ProxyStats row = actual.serverStats().get(server.ref());
+        String[] names = (row == null ? "" : row.tracked()).split("/", -1);
+        return names.length == 2 && ServerRef.isName(names[0]) && ServerRef.isName(names[1])
+                ? actual.server(new ServerRef(names[0], names[1])).orElse(server)
+                : server;
+    }
+
+    private static HaproxyServerReport.State state(ServerState server) {
+        if (server.putIntoMaintenance()) {
+            return HaproxyServerReport.State.MAINTENANCE;
+        }
+        if (server.unresolved() || server.address().isEmpty()) {
+            return HaproxyServerReport.State.UNRESOLVED;
+        }
+        return server.operational() == 0 ? HaproxyServerReport.State.DOWN : HaproxyServerReport.State.UP;
+    }
+
+    private static HaproxyServerReport.Answer answer(ServerState server, ProxyStats row) {
+        return switch (HealthCheckTypeDetector.result(row)) {
+            case "", "INI", "UNK" -> HaproxyServerReport.Answer.PENDING;
+            case "L4OK", "L6OK", "L7OK", "L7OKC", "PROCOK" -> HaproxyServerReport.Answer.PASSED;
+            case "L4CON", "L4TOUT" -> HaproxyServerReport.Answer.NO_CONNECTION;
+            case "L7STS", "L7RSP" -> declinedIf(row, failure -> RoleCheckRecognizer.mayDeclineWith(failure.code()));
+            // HAProxy waits for what a step expects until its timeout, however soon a replica has answered.
+            case "L7TOUT" ->
+                declinedIf(
+                        row,
+                        failure -> failure.expectedRole()
+                                || failure.expectedAnything()
+                                || (failure.vague() && !row.isHttp() && server.checkedWhereItServes()));
+            case "PROCERR" -> HaproxyServerReport.Answer.DECLINED;
+            default -> HaproxyServerReport.Answer.FAILED;
+        };
+    }
+
+    private static HaproxyServerReport.Answer declinedIf(ProxyStats row, Predicate<Layer7CheckFailure> test) {
+        return row.failure().filter(test).isPresent()
+                ? HaproxyServerReport.Answer.DECLINED
+                : HaproxyServerReport.Answer.FAILED;
+    }
+
+    private static HaproxyServerReport.Question question(ServerState server, ProxyStats row) {
+        if (row.failure()
+                .filter(failure -> failure.expectedRole()
+                        || (server.port() == RoleCheckRecognizer.VAULT_PORT
+                                && RoleCheckRecognizer.isOfVaultStandby(failure.code())))
+                .isPresent()) {
+            return HaproxyServerReport.Question.ROLE;
+        }
+        if (row.isHttp()) {
+            return HaproxyServerReport.Question.HEALTH;
+        }
+        if (server.checkedWhereItServes()) {
+            return row.failure()
+                            .filter(failure -> failure.inScript() || failure.vague())
+                            .isPresent()
+                    ? HaproxyServerReport.Question.PERHAPS_ROLE
+                    : HaproxyServerReport.Question.HEALTH;
+        }
+        return server.checkPort() == RoleCheckRecognizer.PATRONI_PORT
+                ? HaproxyServerReport.Question.PATRONI
+                : HaproxyServerReport.Question.PERHAPS_ROLE;
+    }
+}

@@ -1,0 +1,16 @@
+package org.bolabaden.outrider.apply.haproxy.traffic;
+
+import java.time.Instant;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+
+/** Hears what HAProxy's counters show. It is called on the thread that reads them, and must not block. */
+public interface TrafficCountersListener {
+    /** Called when clients' requests to the backend give a sign of trouble. */
+    void suspected(BackendId backend, PassiveCheckSignal signal);
+
+    /** Called when the backend has answered a visitor at some time after the given one. */
+    default void answered(BackendId backend, Instant after) {}
+
+    /** Called after each reading. */
+    default void counted() {}
+}

@@ -1,0 +1,68 @@
+package org.bolabaden.outrider.apply.proxyfiles;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
+import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
+import org.bolabaden.outrider.support.files.AtomicFile;
+import org.bolabaden.outrider.support.files.StagingDirectory;
+
+/**
+ * Writes one {@link OutriderOwnedRouterFile}. One file that Traefik cannot read makes it drop its whole directory, so each is checked like the
+ * rendered file, and gets that file's permissions.
+ */
+final class TraefikRouterFileWriter {
+
+    private TraefikRouterFileWriter() {}
+
+    /**
+     * Writes the file beside the rendered one, if it is missing or has another text.
+     *
+     * @throws IOException if it cannot be written, or Traefik would refuse the text; the file is then as it was
+     */
+    static void keep(Path rendered, OutriderOwnedRouterFile kind, String text) throws IOException {
+        Path file = kind.beside(rendered);
+        byte[] content = text.getBytes(StandardCharsets.UTF_8);
+        if (Files.isReadable(file) && Arrays.equals(Files.readAllBytes(file), content)) {
+            return;
+        }
+        List<String> problems = DynamicConfigurationCheck.problemsOfOwn(file, text);
+        if (!problems.isEmpty()) {
+            throw new IOException("Traefik would refuse " + problems.getFirst());
+        }
+        StagingDirectory.makeBeside(file);
+        try (AtomicFile.Pending pending = AtomicFile.prepare(file, content)) {
+            shareLike(rendered, pending.path());
+            pending.commit();
+        }
+    }
+
+    private static void shareLike(Path rendered, Path file) throws IOException {
+        Set<PosixFilePermission> mode = new HashSet<>(PosixFilePermissions.fromString("rw-r--r--"));
+        if (Files.exists(rendered)) {
+            mode.retainAll(Files.getPosixFilePermissions(rendered));
+            try {
+                Files.setAttribute(file, "unix:gid", Files.getAttribute(rendered, "unix:gid"));
+            } catch (FileSystemException notMember) {
+                // Outrider is no member of the rendered file's group, so the new file keeps Outrider's own.
+            }
+        }
+        Files.setPosixFilePermissions(file, mode);
+    }
+
+    static void remove(Path rendered, OutriderOwnedRouterFile kind) throws IOException {
+        Path file = kind.beside(rendered);
+        if (Files.exists(file)) {
+            Files.deleteIfExists(file);
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
+import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
+import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+
+/**
+ * The hosts for which Outrider's catch-all answers. A newer Traefik answers 421 for a router whose TLS options are not those of the
+ * connection, so there the catch-all leaves such requests to Traefik's own 404. Pure.
+ *
+ * @param any false if there is no catch-all
+ * @param except the matcher for the hosts that it leaves out; empty if there are none
+ */
+record CatchAllHostFilter(boolean any, String except) {
+    static CatchAllHostFilter of(NodeSettings.Traefik settings, TraefikRouterPlan routers, Plan plan) {
+        Optional<EntryPointTls> secure = settings.httpsEntryPoint()
+                .or(settings::httpEntryPoint)
+                .or(() -> plan.forwarding().here().of(EntryPointScheme.HTTPS))
+                .flatMap(routers.forms()::tlsAt);
+        if (secure.isEmpty() || !routers.catchAll() || !routers.checksTlsOptionsByRouter(settings)) {
+            return new CatchAllHostFilter(routers.catchAll(), "");
+        }
+        EntryPointTls at = secure.get();
+        if (settings.httpsEntryPoint().isEmpty() && !at.options().equals(TlsOptions.DEFAULT)) {
+            // It would inherit these options, and the connections of unknown hosts have the default ones.
+            return new CatchAllHostFilter(false, "");
+        }
+        String hosts = Stream.concat(at.hosts().keySet().stream(), discoveredWithOptions(plan, at))
+                .filter(HostName::isValid)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining("|"));
+        return new CatchAllHostFilter(true, hosts.isEmpty() ? "" : HostToRegexpRewriter.pattern("(?:" + hosts + ")"));
+    }
+
+    private static Stream<String> discoveredWithOptions(Plan plan, EntryPointTls at) {
+        return Stream.concat(
+                        plan.services().values().stream()
+                                .flatMap(one -> one.service().route().stream())
+                                .filter(route -> route.variants().stream()
+                                        .anyMatch(variant -> variant.scheme() == EntryPointScheme.HTTPS
+                                                && !variant.tlsOptions()
+                                                        .orElse(at.options())
+                                                        .equals(TlsOptions.DEFAULT)))
+                                .map(DiscoveredRoute::host),
+                        plan.forwarding().closed().stream()
+                                .filter(one -> one.tlsOptions().isPresent())
+                                .map(NodeForwardingConfig.Closed::host))
+                .map(HostNameOrWildcard::text);
+    }
+}

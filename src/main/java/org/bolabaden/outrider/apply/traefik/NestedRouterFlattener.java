@@ -1,0 +1,203 @@
+package org.bolabaden.outrider.apply.traefik;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.traefik.UserDefinedRouter.Overlap;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.traefik.TraefikApi;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.fleet.traefik.model.Middleware;
+import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
+import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain.Step;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPointsForTlsRouters;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+
+/**
+ * Flattens the user's routers for the planner. A router gets the middlewares of its services too. A child router becomes a router of its
+ * own, with its parents' rules and middlewares.
+ */
+public final class NestedRouterFlattener {
+    private final TraefikConfig config;
+    private final NodeSettings.Traefik settings;
+    private final List<EntryPoint> ours;
+    private final Map<String, Set<String>> listening = new HashMap<>();
+
+    private NestedRouterFlattener(TraefikConfig config, NodeSettings.Traefik settings) {
+        this.config = config;
+        this.settings = settings;
+        this.ours = entryPointsOfOurs(config, settings);
+        config.http()
+                .routers()
+                .values()
+                .forEach(router -> listening
+                        .computeIfAbsent(router.shortName(), first -> new HashSet<>())
+                        .addAll(router.entryPoints()));
+    }
+
+    public static List<UserDefinedRouter> of(TraefikConfig config, NodeSettings.Traefik settings) {
+        NestedRouterFlattener http = new NestedRouterFlattener(config, settings);
+        Set<String> secure = http.ours.isEmpty()
+                ? Set.of(settings.httpsEntryPoint().orElse(EntryPointsForTlsRouters.USUAL))
+                : http.ours.stream().map(EntryPoint::name).collect(Collectors.toSet());
+        return Stream.concat(
+                        http.all().stream(),
+                        new AccessRestrictedTcpRouters(config, secure).all().distinct())
+                .toList();
+    }
+
+    /**
+     * Returns the entry points at which Outrider's routers serve: the one that the settings name, or else the default
+     * ones.
+     */
+    private static List<EntryPoint> entryPointsOfOurs(TraefikConfig config, NodeSettings.Traefik settings) {
+        boolean marked = config.entryPoints().values().stream().anyMatch(EntryPoint::asDefault);
+        Optional<String> named = settings.httpsEntryPoint().or(settings::httpEntryPoint);
+        return config.entryPoints().values().stream()
+                .filter(one -> named.map(one.name()::equals)
+                        .orElseGet(() -> marked
+                                ? one.asDefault()
+                                : !one.udp() && !one.name().equals("traefik")))
+                .filter(one -> one.redirect().isEmpty())
+                .toList();
+    }
+
+    private List<UserDefinedRouter> all() {
+        RouterChainResolver resolver = new RouterChainResolver(config);
+        Map<String, UserDefinedRouter> routers = new LinkedHashMap<>();
+        config.http().routers().values().stream()
+                .filter(router -> !router.provider().equals(TraefikApi.INTERNAL)
+                        && router.parentRefs().isEmpty())
+                .flatMap(root -> (root.entryPoints().isEmpty() ? List.of("") : root.entryPoints())
+                        .stream().flatMap(entryPoint -> resolver.passages(root, entryPoint).stream()))
+                .flatMap(passage ->
+                        IntStream.rangeClosed(1, passage.routers().size()).mapToObj(depth -> upTo(depth, passage)))
+                .forEach(router -> routers.merge(router.name(), router, NestedRouterFlattener::both));
+        // Add the child routers whose parent is at a provider that Outrider cannot see. Their own rules may still name
+        // the hosts that they guard.
+        config.http().routers().values().stream()
+                .filter(child -> !config.http().routers().keySet().containsAll(child.parentRefs()))
+                .flatMap(child -> resolver.passages(child, "").stream())
+                .map(passage -> upTo(passage.routers().size(), passage))
+                .filter(router -> !router.takesEveryHost())
+                .forEach(router -> routers.merge(router.name(), router, NestedRouterFlattener::both));
+        return List.copyOf(routers.values());
+    }
+
+    /** Merges the first {@code depth} routers of a chain of parent and child routers into one router. */
+    private UserDefinedRouter upTo(int depth, RouterMiddlewareServiceChain passage) {
+        List<Router> routers = passage.routers().subList(0, depth);
+        List<String> names = routers.stream().map(Router::name).toList();
+        Router root = routers.getFirst();
+        boolean whole = depth == passage.routers().size();
+        List<Step> steps = passage.steps().stream()
+                .filter(step -> switch (step.source()) {
+                    case ENTRY_POINT -> mayGuard(step.middleware()) && isBypassedByOurs(step, root);
+                    case ROUTER -> names.contains(step.owner());
+                    case SERVICE -> whole;
+                })
+                .toList();
+        Stream<ConfigElement> passed = Stream.<Stream<? extends ConfigElement>>of(
+                        routers.stream(),
+                        steps.stream().map(Step::middleware).filter(middleware -> !middleware.guards()),
+                        passage.services().stream()
+                                .filter(service -> whole && !service.type().equals("internal")))
+                .flatMap(elements -> elements);
+        List<String> middlewares = Stream.concat(
+                        steps.stream().map(Step::listedAs), passed.flatMap(NestedRouterFlattener::unknownKeys))
+                .distinct()
+                .toList();
+
+        UserDefinedRouter merged = UserDefinedRouter.of(
+                String.join(" > ", names),
+                rule(routers, passage),
+                middlewares,
+                root.hasOwnTlsOptions(),
+                root.priority());
+        return merged.isCatchAll() ? merged.with(overlap(root, steps)) : merged;
+    }
+
+    private Overlap overlap(Router root, List<Step> steps) {
+        boolean tls = root.tlsOptions().isPresent();
+        Optional<String> named = settings.httpsEntryPoint().or(settings::httpEntryPoint);
+        if (named.isPresent()) {
+            return root.entryPoints().isEmpty() || root.entryPoints().contains(named.get())
+                    ? overlapByTls(tls)
+                    : Overlap.NONE;
+        }
+        Set<String> at = listening.getOrDefault(root.shortName(), Set.of());
+        if (at.isEmpty()
+                || (!ours.isEmpty() && ours.stream().map(EntryPoint::name).allMatch(at::contains))) {
+            return overlapByTls(tls);
+        }
+        // The usual redirection from port 80 sends visitors on to Outrider's routers.
+        return at.size() == 1
+                        && steps.stream().anyMatch(step -> step.middleware().redirects())
+                ? Overlap.NONE
+                : Overlap.SOME;
+    }
+
+    /** An entry point may give TLS to a router that has none. Only the API shows that. */
+    private Overlap overlapByTls(boolean tls) {
+        if (tls == settings.httpsEntryPoint().isPresent()) {
+            return Overlap.ALL;
+        }
+        return tls || ours.isEmpty() ? Overlap.SOME : Overlap.NONE;
+    }
+
+    private static boolean mayGuard(Middleware middleware) {
+        return middleware.guards() || !middleware.unknownKeys().isEmpty();
+    }
+
+    private static Stream<String> unknownKeys(ConfigElement element) {
+        return element.unknownKeys().stream().map(key -> UserDefinedRouter.UNKNOWN_KEY + key + " in " + element.name());
+    }
+
+    /**
+     * Returns true if Outrider's routers would let visitors bypass a middleware that the user's router gets from its
+     * entry point. They would if they listen at an entry point that has neither that middleware nor that router.
+     */
+    private boolean isBypassedByOurs(Step step, Router root) {
+        return ours.stream()
+                .filter(entryPoint ->
+                        !listening.getOrDefault(root.shortName(), Set.of()).contains(entryPoint.name()))
+                .anyMatch(entryPoint ->
+                        entryPoint.middlewares().stream().map(root::qualify).noneMatch(step.listedAs()::equals));
+    }
+
+    /**
+     * Joins the rules of a chain of parent and child routers with {@code &&}. It stops after a router that rewrites
+     * paths, since later rules say nothing about the path that the client sent.
+     */
+    private static String rule(List<Router> routers, RouterMiddlewareServiceChain passage) {
+        List<String> rules = new ArrayList<>();
+        for (Router router : routers) {
+            rules.add(router.ruleText());
+            if (passage.steps().stream()
+                    .anyMatch(step -> step.owner().equals(router.name())
+                            && step.middleware().rewritesPath())) {
+                break;
+            }
+        }
+        return rules.size() == 1 ? rules.getFirst() : rules.stream().collect(Collectors.joining(") && (", "(", ")"));
+    }
+
+    private static UserDefinedRouter both(UserDefinedRouter one, UserDefinedRouter other) {
+        List<String> middlewares = Stream.concat(one.middlewares().stream(), other.middlewares().stream())
+                .distinct()
+                .toList();
+        return new UserDefinedRouter(
+                one.name(), one.text(), one.rule(), middlewares, one.ownTls(), one.priority(), true, one.overlap());
+    }
+}

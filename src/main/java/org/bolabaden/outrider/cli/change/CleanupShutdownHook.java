@@ -1,0 +1,51 @@
+package org.bolabaden.outrider.cli.change;
+
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Delays the exit on Ctrl-C until work has cleaned up. The signal interrupts the thread that created this object, and
+ * the program ends once that thread has closed it.
+ */
+final class CleanupShutdownHook implements AutoCloseable {
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+    private final Thread worker = Thread.currentThread();
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private final Thread hook = new Thread(this::await, "end");
+    private volatile boolean asked;
+
+    CleanupShutdownHook() {
+        Runtime.getRuntime().addShutdownHook(hook);
+    }
+
+    private void await() {
+        asked = true;
+        worker.interrupt();
+        try {
+            ended.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException hurried) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns whether the program was asked to stop. */
+    boolean isAsked() {
+        return asked;
+    }
+
+    @Override
+    public void close() {
+        ended.countDown();
+        if (!asked) {
+            try {
+                Runtime.getRuntime().removeShutdownHook(hook);
+            } catch (IllegalStateException endsNow) {
+                // The JVM is already shutting down, so the hook cannot be removed. It will not wait: the work has
+                // ended.
+                return;
+            }
+        }
+    }
+}

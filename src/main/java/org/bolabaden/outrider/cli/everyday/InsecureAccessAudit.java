@@ -1,0 +1,73 @@
+package org.bolabaden.outrider.cli.everyday;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.load.warnings.InsecureAccessWarnings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.support.secret.FileOwnerAndMode;
+import org.bolabaden.outrider.support.secret.UnsafeFileWriteAccess;
+
+/**
+ * Checks this machine for files, sockets and listeners that are open to too many users. {@link InsecureAccessWarnings} has the
+ * rules.
+ */
+final class InsecureAccessAudit {
+    private InsecureAccessAudit() {}
+
+    /**
+     * Returns one warning for each finding.
+     *
+     * @param where the directory or file being checked; a single file may lie anywhere, so only sockets are checked for
+     *     it
+     */
+    static List<String> lines(Path where, ConfigurationDirectory files, NodeSettings settings, Registry registry)
+            throws ConfigurationException {
+        List<String> lines = new ArrayList<>();
+        if (Files.isDirectory(where)) {
+            Set<Integer> trusted = groups(settings.stateDir());
+            Set<Path> read = new TreeSet<>(files.watched());
+            read.removeIf(Files::notExists);
+            read.add(where);
+            lines.addAll(InsecureAccessWarnings.of(
+                    settings, registry, files.distribution().orElse(RegistryDistributionSettings.NONE)));
+            lines.addAll(InsecureAccessWarnings.ofFiles(settings, registry, read, path -> writers(path, trusted)));
+        }
+        lines.addAll(InsecureAccessWarnings.ofSockets(
+                settings,
+                socket -> UnsafeFileWriteAccess.isForEverybody(FileOwnerAndMode.of(socket), FileOwnerAndMode.above(socket))));
+        return lines;
+    }
+
+    private static Optional<UnsafeFileWriteAccess> writers(Path path, Set<Integer> trusted) {
+        return UnsafeFileWriteAccess.of(FileOwnerAndMode.of(path), FileOwnerAndMode.above(path), trusted);
+    }
+
+    /**
+     * Returns the trusted groups: Outrider's, which owns the state directory, and that of the user who runs the
+     * command.
+     */
+    private static Set<Integer> groups(Path state) {
+        Set<Integer> groups = new HashSet<>();
+        for (Path of : List.of(state, Path.of("/proc/self"))) {
+            try {
+                if (Files.getAttribute(of, "unix:gid") instanceof Integer group) {
+                    groups.add(group);
+                }
+            } catch (IOException | UnsupportedOperationException unknown) {
+                // A group that cannot be determined is not trusted.
+            }
+        }
+        return groups;
+    }
+}

@@ -1,0 +1,33 @@
+package org.bolabaden.outrider.cli.offline;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+
+/** Lets a command read the files as a sidecar does that was started with {@code --haproxy}, of which no file tells. */
+public final class SidecarHaproxySocketLookup {
+    private SidecarHaproxySocketLookup() {}
+
+    /** Returns the files with the running sidecar's {@code haproxy.follow}, if they name no proxy themselves. */
+    public static ConfigurationDirectory addedTo(ConfigurationDirectory files) {
+        try {
+            NodeSettings settings = files.settings();
+            if (settings.haproxy().socket().isPresent()
+                    || !settings.templates().isEmpty()
+                    || settings.discovery().isPresent()) {
+                return files;
+            }
+            JsonNode socket = new SidecarClient(settings)
+                    .get("/api/v1/status")
+                    .path("haproxy")
+                    .path("followed");
+            return socket.isTextual() ? files.following(socket.asText()) : files;
+        } catch (IOException | ConfigurationException unknown) {
+            // The command itself reports a mistake in the files, or that it needs a sidecar.
+            return files;
+        }
+    }
+}

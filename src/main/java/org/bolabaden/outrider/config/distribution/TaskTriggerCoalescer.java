@@ -1,0 +1,55 @@
+package org.bolabaden.outrider.config.distribution;
+
+import java.time.Duration;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/**
+ * Coordinates rounds of work that one thread does and any thread may request. A request is served by the next round
+ * that begins, so that the round sees everything that existed at the request. All requests made before it begins share
+ * it.
+ */
+final class TaskTriggerCoalescer {
+    private long wanted;
+    private long begun;
+    private long done;
+
+    /** Requests another run of the worker's task, and returns the number by which to wait for that run. */
+    synchronized long ask() {
+        wanted = begun + 1;
+        return wanted;
+    }
+
+    /**
+     * Waits for the worker to finish the run with this number, but no longer than {@code longest}.
+     *
+     * @return whether it has ended
+     */
+    synchronized boolean await(long number, Duration longest) throws InterruptedException {
+        Deadline end = Deadline.after(longest);
+        while (done < number && !end.hasPassed()) {
+            // The wait is at least 1 ms, because wait(0) would wait forever.
+            wait(Math.max(1, end.remaining().toMillis()));
+        }
+        return done >= number;
+    }
+
+    /** Returns whether a run of the worker's task was requested and has not begun yet. */
+    synchronized boolean isAsked() {
+        return wanted > begun;
+    }
+
+    /** Runs one round of work, and wakes the threads that wait for it. */
+    void run(Runnable work) {
+        synchronized (this) {
+            begun++;
+        }
+        try {
+            work.run();
+        } finally {
+            synchronized (this) {
+                done = begun;
+                notifyAll();
+            }
+        }
+    }
+}

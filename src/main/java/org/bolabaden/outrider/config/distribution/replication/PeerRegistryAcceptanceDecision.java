@@ -1,0 +1,82 @@
+package org.bolabaden.outrider.config.distribution.replication;
+
+import org.bolabaden.outrider.config.registry.LocallyKnownNodeAddresses;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.running.NodeListChangeGuard;
+
+/**
+ * What a node does with a peer's edition that is greater than its own. Pure.
+ *
+ * <p>The greater edition wins, with three exceptions that keep the fleet whole:
+ *
+ * <ul>
+ *   <li>A node that is not listed is believed only if it has edited this node's very edition. A removed node never gets that edition, so
+ *       it cannot bring itself back. The node that has dropped itself by mistake can.
+ *   <li>Of two editions that were made side by side, the one that cuts a living node off loses, unless a command has made it or it has
+ *       services that the other lacks.
+ *   <li>An edition of an earlier release is judged like an edit of the own files, since that release holds no change of the nodes.
+ * </ul>
+ */
+sealed interface PeerRegistryAcceptanceDecision {
+    /** The edition replaces this node's files. */
+    record Take() implements PeerRegistryAcceptanceDecision {}
+
+    /** The edition comes from outside the fleet, and is no fault of this node's. */
+    record Ignore() implements PeerRegistryAcceptanceDecision {}
+
+    /** This node offers its own files again, as a still greater edition. */
+    record Outbid() implements PeerRegistryAcceptanceDecision {}
+
+    /** The edition looks like an accident. */
+    record Refuse(String why) implements PeerRegistryAcceptanceDecision {}
+
+    /**
+     * Decides on an offer.
+     *
+     * @param running the registry in force on this node
+     * @param listed whether this node lists the one that offers the edition
+     * @param mayOutbid false if this node has outbid these files before, so that two nodes never go on outbidding each other
+     */
+    static PeerRegistryAcceptanceDecision of(
+            RegistryVersionBundle own,
+            Registry running,
+            LocalRegistryReplica.Offer offer,
+            LocallyKnownNodeAddresses known,
+            boolean listed,
+            boolean mayOutbid) {
+        RegistryVersionBundle offered = offer.files();
+        if (!listed && !offered.lineage().ancestors().contains(own.edition())) {
+            return new Ignore();
+        }
+        NodeListChangeGuard change = new NodeListChangeGuard(known, running, offer.registry());
+        if (mayOutbid && isRival(own, offered) && isWorse(own, offered, change)) {
+            return new Outbid();
+        }
+        return offered.lineage().guarded()
+                ? new Take()
+                : change.suspect()
+                        .<PeerRegistryAcceptanceDecision>map(held -> new Refuse(held.why()))
+                        .orElseGet(Take::new);
+    }
+
+    // Files that a node has found, as in a backup, never compete with edits.
+    private static boolean isRival(RegistryVersionBundle own, RegistryVersionBundle offered) {
+        return !offered.isMadeFrom(own.edition())
+                && !offered.hasCommandUnknownTo(own)
+                && (own.edition().generation() > 1 || offered.edition().generation() == 1);
+    }
+
+    private static boolean isWorse(
+            RegistryVersionBundle own, RegistryVersionBundle offered, NodeListChangeGuard change) {
+        LocallyKnownNodeAddresses known = change.known();
+        boolean cutsOff = change.dropped().stream().anyMatch(known.alive()::contains)
+                || change.falseAddress().isPresent();
+        boolean bringsBack = own.hasCommandUnknownTo(offered)
+                && change.after().nodes().keySet().stream().anyMatch(known.removed()::contains);
+        return (cutsOff || bringsBack)
+                && change.before()
+                        .services()
+                        .keySet()
+                        .containsAll(change.after().services().keySet());
+    }
+}

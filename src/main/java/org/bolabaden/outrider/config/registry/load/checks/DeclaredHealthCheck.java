@@ -1,0 +1,96 @@
+package org.bolabaden.outrider.config.registry.load.checks;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
+
+/**
+ * A {@code check:} as it is written at one level. Missing keys are inherited, one by one, from the next level: service,
+ * section defaults, defaults, this node's {@code health_checks}.
+ *
+ * @param kind the kind of check
+ * @param written the keys that are written at this level
+ * @param parts the checks that it combines; empty for a single check
+ */
+public record DeclaredHealthCheck(Optional<CheckKind> kind, DecodedValueLookup written, Optional<Parts> parts) {
+    public static final DeclaredHealthCheck NOTHING = new DeclaredHealthCheck(Optional.empty(), DecodedValueLookup.NONE, Optional.empty());
+
+    /**
+     * The checks that are combined under {@code all:} or {@code any:}.
+     *
+     * @param mode how many must pass
+     * @param checks 1 to 16 checks, each of which inherits from the enclosing check
+     */
+    public record Parts(Check.Several.Mode mode, List<DeclaredHealthCheck> checks) {}
+
+    /**
+     * Returns this level overridden by a more specific one. A change of type drops the keys of the old type, and
+     * setting a type drops inherited parts.
+     */
+    public DeclaredHealthCheck under(DeclaredHealthCheck nearer) {
+        boolean changes = kind.isPresent() && nearer.kind.isPresent() && !kind.equals(nearer.kind);
+        return new DeclaredHealthCheck(
+                nearer.kind.or(() -> kind),
+                (changes ? written.only(CheckSchema.COMMON) : written).under(nearer.written),
+                nearer.parts.or(() -> nearer.kind.isPresent() ? Optional.empty() : parts));
+    }
+
+    /**
+     * Returns the settings that the checks under {@code all:} or {@code any:} inherit: this enclosing check's own keys,
+     * with the given kind.
+     */
+    public DeclaredHealthCheck ground(CheckKind actual) {
+        return new DeclaredHealthCheck(Optional.of(actual), written, Optional.empty());
+    }
+
+    /** Reports the keys at this level that a check of the given kind cannot have. */
+    public void refuseUnfit(CheckKind actual, ErrorCollector mistakes) {
+        for (Key<?> key : CheckKinds.KEYS) {
+            written.located(key)
+                    .filter(value -> !actual.takes(key, value.value()))
+                    .ifPresent(unfit -> mistakes.add(
+                            unfit,
+                            "does not fit a check of type " + actual.word() + ", expected "
+                                    + (actual.keys().contains(key) && actual == CheckKinds.HTTP
+                                            ? "a status such as 200, or {body: TEXT}"
+                                            : "type: " + CheckKinds.taking(key, unfit.value()))));
+        }
+    }
+
+    /**
+     * Builds the check with the remaining defaults, and reports required keys that no level sets.
+     *
+     * @param serviceName the name of the service, where a missing key is reported
+     * @param addressOf maps a node's name to its address, and any other host to itself
+     */
+    public Check resolve(
+            CheckKind actual,
+            ValueWithPosition<?> serviceName,
+            Check.Schedule defaultSchedule,
+            UnaryOperator<String> addressOf,
+            ErrorCollector mistakes) {
+        actual.verify(written, mistakes);
+        actual.required().stream()
+                .filter(key -> !written.has(key))
+                .forEach(key -> mistakes.add(
+                        serviceName.place(),
+                        serviceName.path() + ".check." + key.name() + ": is missing for a check of type "
+                                + actual.word() + ", expected " + key.form().expected()));
+        return actual.build(common(defaultSchedule, addressOf), written);
+    }
+
+    /** Returns the settings that every kind of check has. */
+    public Check.Common common(Check.Schedule defaultSchedule, UnaryOperator<String> addressOf) {
+        return new Check.Common(
+                new Check.Schedule(
+                        written.get(CheckSchema.INTERVAL).orElse(defaultSchedule.interval()),
+                        written.get(CheckSchema.TIMEOUT).orElse(defaultSchedule.timeout())),
+                written.get(CheckSchema.ADDRESS).map(addressOf),
+                written.get(CheckSchema.PORT));
+    }
+}

@@ -1,0 +1,25 @@
+package org.bolabaden.outrider.fleet.containerhealth;
+
+import org.bolabaden.outrider.health.probe.FailureReason;
+
+/**
+ * Says whether a discovered container needs a check request, going by the cheaper checks of its node's Traefik and of
+ * its ports.
+ */
+sealed interface ContainerProbeDecision {
+    ContainerProbeDecision WELL = new Well();
+    ContainerProbeDecision GONE = new Gone();
+    ContainerProbeDecision ASK = new Ask();
+
+    /** Nothing suggests that the container has a problem. */
+    record Well() implements ContainerProbeDecision {}
+
+    /** The node that owned the container no longer has it. */
+    record Gone() implements ContainerProbeDecision {}
+
+    /** Only a request to the container can tell its health. */
+    record Ask() implements ContainerProbeDecision {}
+
+    /** The container counts as dead without a check request, which would be slow to fail or be answered by a login. */
+    record Dead(FailureReason why) implements ContainerProbeDecision {}
+}

@@ -1,0 +1,116 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
+import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
+import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+
+/**
+ * Finds the names whose visitors reach different containers depending on the node, against what labels or services.yaml
+ * ask for. Pure.
+ */
+record InconsistentRoutingDiagnostics(NodeName self, DiscoveredState state, Instant now) {
+    Stream<Cause> all() {
+        return Stream.of(
+                        state.shared().refused().stream().flatMap(refusal -> ofRefusal(refusal).stream()),
+                        state.shared().routes().stream()
+                                .filter(route -> route.copies().takesTurns()
+                                        && route.owners().size() > 1)
+                                .flatMap(route -> ofTurns(route).stream()),
+                        new TlsOptionsMismatchDiagnostics(self, state.known().offers(), now).all(),
+                        EntryPointDrift.among(state.known()).causes(now),
+                        new UnsharedHostPatternNotices(
+                                        state.known().offers(),
+                                        state.files().registry().discovery())
+                                .notes(now),
+                        AccessControlMismatch.among(state.shared().routes()).map(copies -> copies.cause(now)))
+                .flatMap(Function.identity())
+                .distinct();
+    }
+
+    private Optional<Cause> ofRefusal(RejectedHostNameClaim refusal) {
+        Claim claim = refusal.claim();
+        boolean own = claim.node().equals(self);
+        boolean shown =
+                switch (refusal.kind()) {
+                    case CONTESTED, GUARDED -> !state.known().nodes().isDead(claim.node());
+                    case NODE_NAME -> own;
+                    case NOT_LISTED -> own && !isPassedOver(claim);
+                    case WRITTEN, REPLACED, SECOND_COPY -> false;
+                };
+        if (!shown) {
+            return Optional.empty();
+        }
+        return Optional.of(Cause.ofConfiguration(
+                CauseKind.OWNER,
+                claim.host() + " " + claim.node(),
+                "only clients that connect to " + claim.node() + " reach its container for " + claim.host(),
+                refusal.reason(),
+                "'outrider discovered' shows which nodes serve the name.",
+                now));
+    }
+
+    /** Returns true if Outrider's routers on this node rank above the label that made the claim. */
+    private boolean isPassedOver(Claim claim) {
+        return state.shared().routes().stream()
+                .filter(route -> route.route().host().equals(claim.host())
+                        && route.route().rule().equals(claim.requests().rule()))
+                .anyMatch(this::canPassOver);
+    }
+
+    private boolean canPassOver(SharedRoute route) {
+        return variants(route).allMatch(variant -> variant.above().isPresent());
+    }
+
+    private Optional<Cause> ofTurns(SharedRoute route) {
+        return whyNotInTurn(route)
+                .map(why -> Cause.ofService(
+                        CauseKind.COPIES,
+                        route.name().value(),
+                        route.route().host() + " may be served by two copies at a time",
+                        why,
+                        "Fix that, or stop one of the copies.",
+                        now));
+    }
+
+    private Optional<String> whyNotInTurn(SharedRoute route) {
+        if (variants(route)
+                .anyMatch(variant -> route.nodes().stream()
+                        .anyMatch(node -> !node.equals(self) && !variant.edges().containsKey(node)))) {
+            return Optional.of("this node cannot forward requests to every copy; 'outrider discovered' shows how it"
+                    + " reaches each node");
+        }
+        if (route.nodes().indexOf(self) > 0 && !canPassOver(route)) {
+            return Optional.of("another router has the priority just above that of "
+                    + route.route().router()
+                    + ", so this node cannot insert a router that forwards to the active copy instead of its own;"
+                    + " set the two routers' priorities further apart");
+        }
+        return state.known().offers().entrySet().stream()
+                .filter(node -> node.getValue().facts().isEmpty())
+                .map(node -> node.getKey() + " runs an earlier release, which balances requests across the copies")
+                .findFirst();
+    }
+
+    private Stream<RouteForwardingPlan> variants(SharedRoute route) {
+        return state
+                .running()
+                .registry()
+                .service(route.name())
+                .flatMap(Service::route)
+                .map(DiscoveredRoute::variants)
+                .stream()
+                .flatMap(List::stream);
+    }
+}

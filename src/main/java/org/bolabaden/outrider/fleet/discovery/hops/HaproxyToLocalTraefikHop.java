@@ -1,0 +1,111 @@
+package org.bolabaden.outrider.fleet.discovery.hops;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+
+/**
+ * The PROXY hop from this node to its own Traefik, on which a new visitor of a sticky container gets the node's cookie. The
+ * WebSockets of a {@code one-at-a-time} container take it too, so that HAProxy can end them. It is proven like the hop to another node.
+ * A busy copy's visitors come back by it, or by headers. Pure.
+ */
+public record HaproxyToLocalTraefikHop(ForwardingMethodSelector hops) {
+
+    /** Returns this node's entry points that have such a route, and are known to take the PROXY protocol from this node. */
+    public List<NodeForwardingConfig.Target> targets() {
+        return hops.targetsAmong(entryPointsOf(takesTurns().or(AdvertisedRoute::sticky)));
+    }
+
+    /** Returns the schemes by which WebSockets can go through HAProxy and back. */
+    public List<EntryPointScheme> proven() {
+        return forWebSockets()
+                .filter(hops::goesByProxy)
+                .map(NodeEntryPoint::scheme)
+                .toList();
+    }
+
+    /**
+     * Returns this node's entry point as one more owner of a route, to be reached by the same kind of hop as the others. It is empty
+     * unless the applications at all of them are then told the visitor's address.
+     */
+    public Optional<NodeForwardingConfig.Target> besideOwners(RouteForwardingPlan variant) {
+        NodeEntryPoint own = new NodeEntryPoint(hops.self(), variant.scheme());
+        if (variant.hopKind() != RouteForwardingPlan.HopKind.HEADERS) {
+            return hops.targetsAmong(Stream.of(own)).stream().findFirst();
+        }
+        boolean told = Stream.concat(Stream.of(hops.self()), variant.edges().keySet().stream())
+                .allMatch(node -> believesHeaders(new NodeEntryPoint(node, variant.scheme())));
+        return hops.edge(own)
+                .filter(_ -> told)
+                .flatMap(edge -> hops.address(own)
+                        .map(address -> new NodeForwardingConfig.Target(own.node(), own.scheme(), edge, address)));
+    }
+
+    private boolean believesHeaders(NodeEntryPoint entryPoint) {
+        return trustsNodes(entryPoint)
+                && trustsNodes(hops.entered(entryPoint))
+                && hops.proof(entryPoint)
+                        .filter(proof -> proof.atEntryPoint() && proof.asNode())
+                        .isPresent();
+    }
+
+    private boolean trustsNodes(NodeEntryPoint entryPoint) {
+        return hops.settingsOf(entryPoint)
+                .filter(settings -> hops.nodes().areAllIn(settings.trusted()))
+                .isPresent();
+    }
+
+    /** Returns the entry points to test. */
+    Stream<NodeEntryPoint> entryPoints() {
+        return Stream.concat(
+                        entryPointsOf(takesTurns().or(AdvertisedRoute::sticky)),
+                        ownEntryPoints(hasTwin()).filter(own -> hops.wantsProxy(own) || trustsNodes(own)))
+                .distinct();
+    }
+
+    private Predicate<AdvertisedRoute> hasTwin() {
+        Set<String> elsewhere = hops.offers().entrySet().stream()
+                .filter(node -> !node.getKey().equals(hops.self()))
+                .flatMap(node -> node.getValue().routes().stream())
+                .map(AdvertisedRoute::rule)
+                .collect(Collectors.toSet());
+        return route -> elsewhere.contains(route.rule());
+    }
+
+    Stream<NodeEntryPoint> forWebSockets() {
+        return entryPointsOf(takesTurns());
+    }
+
+    /** The label of one copy counts for all. A node that is alone has no hop. */
+    private Predicate<AdvertisedRoute> takesTurns() {
+        Set<HostNameOrWildcard> hosts = hops.offers().values().stream()
+                .flatMap(offers -> offers.routes().stream())
+                .filter(route -> route.copies().standsIn())
+                .map(AdvertisedRoute::host)
+                .collect(Collectors.toSet());
+        return route -> hops.offers().size() > 1 && hosts.contains(route.host());
+    }
+
+    private Stream<NodeEntryPoint> entryPointsOf(Predicate<AdvertisedRoute> wanted) {
+        return ownEntryPoints(wanted).filter(hops::wantsProxy);
+    }
+
+    private Stream<NodeEntryPoint> ownEntryPoints(Predicate<AdvertisedRoute> wanted) {
+        return hops.own().stream()
+                .flatMap(offers -> offers.routes().stream())
+                .filter(wanted)
+                .flatMap(route -> route.variants().keySet().stream())
+                .distinct()
+                .sorted()
+                .map(scheme -> new NodeEntryPoint(hops.self(), scheme));
+    }
+}

@@ -1,0 +1,120 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
+import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/**
+ * Tests the connections to the owners, and checks the relays and the local containers that have a twin. It has its own
+ * thread, because it may wait for dead machines.
+ */
+final class PassthroughConnectivityProber {
+    private static final Duration PACE = Duration.ofSeconds(1);
+    private static final Duration IDLE = Duration.ofMinutes(1);
+    // The worker counts as stuck if one round takes longer. Testing an entry point or a container may take seconds
+    // each.
+    private static final Duration LONGEST_TURN = Duration.ofMinutes(10);
+
+    private final PassthroughPortProber tester;
+    private final LocalContainerTcpChecks containers = new LocalContainerTcpChecks();
+    private final Runnable changed;
+    private final PeriodicWorker worker;
+
+    private volatile Optional<Work> work = Optional.empty();
+    private volatile PassthroughPortProber.Results portTests;
+    private volatile Set<Endpoint> down = Set.of();
+    private volatile Set<Endpoint> listening;
+
+    // Only the worker's thread uses this field.
+    private Deadline allRelaysDue = Deadline.after(IDLE);
+
+    private record Work(
+            Map<PassthroughPortProber.Port, PassthroughPortProber.Request> questions,
+            Set<Endpoint> containers,
+            Set<Endpoint> relays) {}
+
+    PassthroughConnectivityProber(
+            Set<PassthroughPortProber.Port> proven,
+            Set<Endpoint> listening,
+            TraefikReachabilityMonitor edges,
+            Runnable changed,
+            EventSink events) {
+        this.tester = new PassthroughPortProber(proven, edges, () -> worker().wake());
+        this.portTests = new PassthroughPortProber.Results(proven, Set.of());
+        this.listening = listening;
+        this.changed = changed;
+        this.worker = new PeriodicWorker(
+                "discovery-passed",
+                LONGEST_TURN,
+                PACE,
+                Duration.ZERO,
+                this::turn,
+                bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
+    }
+
+    void follow(PassthroughPlan plan) {
+        Optional<Work> next =
+                Optional.of(new Work(plan.allQuestions(), plan.watchedContainers(), plan.watchedRelays()));
+        if (!next.equals(work)) {
+            work = next;
+            worker.wake();
+        }
+    }
+
+    PassthroughPortProber.Results portTests() {
+        return portTests;
+    }
+
+    /** The containers that have stopped taking connections. */
+    Set<Endpoint> down() {
+        return down;
+    }
+
+    Set<Endpoint> listening() {
+        return listening;
+    }
+
+    PeriodicWorker worker() {
+        return worker;
+    }
+
+    private Duration turn() {
+        return work.map(this::check).orElse(IDLE);
+    }
+
+    private Duration check(Work now) {
+        Set<Endpoint> nextListening = listeningAmong(now.relays());
+        PassthroughPortProber.Results nextPortTests = tester.run(now.questions());
+        Set<Endpoint> nextDown = containers.down(now.containers());
+        if (!nextPortTests.equals(portTests) || !nextDown.equals(down) || !nextListening.equals(listening)) {
+            portTests = nextPortTests;
+            down = nextDown;
+            listening = nextListening;
+            changed.run();
+        }
+        boolean idle = now.containers().isEmpty() && nextListening.equals(now.relays());
+        return Collections.min(List.of(idle ? IDLE : PACE, tester.pause()));
+    }
+
+    /** A relay that has answered is seldom asked again: the tests of the PROXY hop notice a HAProxy that has ended. */
+    private Set<Endpoint> listeningAmong(Set<Endpoint> relays) {
+        Set<Endpoint> known = allRelaysDue.hasPassed() ? Set.of() : listening;
+        if (known.isEmpty()) {
+            allRelaysDue = Deadline.after(IDLE);
+        }
+        return relays.stream()
+                .filter(relay -> known.contains(relay) || LocalContainerTcpChecks.connects(relay))
+                .collect(Collectors.toSet());
+    }
+}

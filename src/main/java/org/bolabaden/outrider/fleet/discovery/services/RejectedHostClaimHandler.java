@@ -1,0 +1,101 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
+
+/** Works out what this node must do about routes whose node was not accepted as an owner of their host name. Pure. */
+public record RejectedHostClaimHandler(NodeName self, List<SharedRoute> routes, List<RejectedHostNameClaim> refused) {
+    /**
+     * Returns the guarded paths of containers whose node is not in the host's {@code nodes} list in services.yaml. This
+     * node refuses their requests, which would otherwise reach the owner's unguarded router.
+     */
+    Stream<UnforwardablePeerRoute> unserved() {
+        return refused.stream()
+                .filter(refusal ->
+                        refusal.kind() == RejectedHostNameClaim.Kind.NOT_LISTED && wouldBeOpened(refusal.claim()))
+                .flatMap(refusal -> closed(refusal.claim())
+                        .map(requests -> new UnforwardablePeerRoute(
+                                requests, refusal.claim().node(), refusal.reason())));
+    }
+
+    /**
+     * Removes the routes of other nodes for which this node has no router, so that they do not affect the priorities of
+     * its other routers.
+     */
+    void removeFrom(Map<HostNameOrWildcard, HostNameRouters> hosts) {
+        refused.stream()
+                .filter(refusal -> !refusal.claim().node().equals(self))
+                .filter(refusal -> switch (refusal.kind()) {
+                    case REPLACED, NODE_NAME, GUARDED, SECOND_COPY -> true;
+                    case NOT_LISTED -> !wouldBeOpened(refusal.claim());
+                    case WRITTEN, CONTESTED -> false;
+                })
+                .map(RejectedHostNameClaim::claim)
+                .forEach(claim -> hosts.computeIfPresent(
+                        claim.host(),
+                        (_, host) -> host.without(claim.node(), claim.requests().rule())));
+    }
+
+    /** Returns routers that refuse the visitors of this node's second copies, where no route leads them to the holder. */
+    Stream<NodeForwardingConfig.Closed> secondCopies(Collection<Service> served) {
+        return refused.stream()
+                .filter(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.SECOND_COPY
+                        && refusal.claim().node().equals(self))
+                .flatMap(refusal -> closed(refusal.claim()))
+                .filter(own -> served.stream()
+                        .flatMap(service -> service.route().stream())
+                        .filter(route -> route.rule().equals(own.rule()))
+                        .flatMap(route -> route.variants().stream())
+                        .noneMatch(variant -> variant.scheme() == own.scheme() && variant.priority() > own.priority()))
+                .map(own -> new NodeForwardingConfig.Closed(
+                        own.host(),
+                        own.rule(),
+                        own.scheme(),
+                        Math.clamp(own.priority() + 1L, Integer.MIN_VALUE, Integer.MAX_VALUE)));
+    }
+
+    private boolean wouldBeOpened(Claim claim) {
+        return claim.isGuarded()
+                && !claim.requests().all()
+                && !claim.node().equals(self)
+                && routes.stream()
+                        .map(SharedRoute::route)
+                        .noneMatch(route -> route.host().equals(claim.host())
+                                && route.rule().equals(claim.requests().rule()));
+    }
+
+    private static Stream<NodeForwardingConfig.Closed> closed(Claim claim) {
+        return claim.requests().priorities().entrySet().stream()
+                .map(variant -> new NodeForwardingConfig.Closed(
+                        claim.host(), claim.requests().rule(), variant.getKey(), variant.getValue()));
+    }
+
+    /** Returns this node's routes that the other nodes do not serve because the name belongs to another node. */
+    public Stream<LocalOnlyRouter> atHome(List<AdvertisedRoute> own) {
+        return refused.stream()
+                .filter(refusal ->
+                        refusal.claim().node().equals(self) && refusal.kind() != RejectedHostNameClaim.Kind.WRITTEN)
+                .flatMap(refusal -> own.stream()
+                        .filter(route -> route.gone().isEmpty()
+                                && route.host().equals(refusal.claim().host())
+                                && route.rule()
+                                        .equals(refusal.claim().requests().rule()))
+                        .map(route -> new LocalOnlyRouter(
+                                route.router(),
+                                TraefikRuleRedactor.of(route.rule()),
+                                refusal.reason(),
+                                List.of(route.host().text()),
+                                List.of())));
+    }
+}

@@ -1,0 +1,185 @@
+package org.bolabaden.outrider.fleet.traefik;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.zip.GZIPInputStream;
+import javax.net.ssl.HttpsURLConnection;
+import org.bolabaden.outrider.support.files.CopyOnChangeBuffer;
+import org.bolabaden.outrider.support.time.Deadline;
+import org.bolabaden.outrider.support.tls.SystemTrustManager;
+
+/** Fetches Traefik's metrics and the answers of its API, at most 32 MiB at once and within some seconds. */
+final class TraefikHttpClient {
+    private static final int TIMEOUT_MILLIS = 2_000;
+    private static final Duration WHOLE = Duration.ofSeconds(5);
+    // The largest answer holds some 150,000 lines of metrics: more than a thousand services with all their codes and
+    // methods.
+    private static final int MAX = 32 << 20;
+
+    // Traefik sends its metrics in pieces of 4 KiB while it prints them, and each would wake the reader.
+    private static final Duration PRINTS_METRICS = Duration.ofMillis(5);
+
+    private static final int PIECE = 4 << 10;
+
+    private TraefikHttpClient() {}
+
+    /**
+     * The body of an answer from Traefik.
+     *
+     * @param packed true if the body is compressed; two bodies are compared without unpacking them
+     * @param nextPage the number of the next page, as the API names it; empty if it names none
+     */
+    record Answer(ByteBuffer body, boolean packed, Optional<String> nextPage) {
+        static final Answer NONE = new Answer(ByteBuffer.allocate(0), false, Optional.empty());
+
+        /** Returns the collector for the next answer to the same request. Each body wraps a whole array. */
+        @SuppressWarnings("ByteBufferBackingArray")
+        private CopyOnChangeBuffer next() {
+            return new CopyOnChangeBuffer(body.array());
+        }
+
+        String text() throws IOException {
+            return packed
+                    ? new String(bytes(), StandardCharsets.UTF_8)
+                    : new String(body.array(), body.arrayOffset(), body.remaining(), StandardCharsets.UTF_8);
+        }
+
+        byte[] bytes() throws IOException {
+            byte[] bytes = new byte[body.remaining()];
+            body.get(0, bytes);
+            if (!packed) {
+                return bytes;
+            }
+            try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
+                return read(in, NONE);
+            }
+        }
+    }
+
+    /**
+     * Fetches the lines of a metrics page that begin with these names. Blocks for some seconds at most.
+     *
+     * @throws IOException when the page cannot be read; the message says why
+     */
+    static Answer metrics(URI url, Set<String> names, Answer last) throws IOException {
+        return exchange(url, "text/plain;version=0.0.4", Map.of(), connection -> {
+            requireOk(connection.getResponseCode());
+            LockSupport.parkNanos(PRINTS_METRICS.toNanos());
+            CopyOnChangeBuffer page = last.next();
+            InputStream body = connection.getInputStream();
+            try (OutputStream lines = new MetricLineFilter(names, page)) {
+                copy("gzip".equals(connection.getContentEncoding()) ? new GZIPInputStream(body) : body, lines);
+            }
+            return new Answer(ByteBuffer.wrap(page.bytes()), false, Optional.empty());
+        });
+    }
+
+    /** Fetches an answer of the API. If its body is that of the last answer, the two share their bytes. */
+    static Answer json(URI url, Map<String, String> headers, Answer last) throws IOException {
+        return exchange(
+                url,
+                "application/json",
+                headers,
+                connection -> answer(
+                        connection.getResponseCode(),
+                        connection::getInputStream,
+                        name -> Optional.ofNullable(connection.getHeaderField(name)),
+                        last));
+    }
+
+    private interface AnswerReader {
+        Answer read(HttpURLConnection connection) throws IOException;
+    }
+
+    /** The JDK keeps the connection for the next request. */
+    private static Answer exchange(URI url, String accept, Map<String, String> headers, AnswerReader reader)
+            throws IOException {
+        HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
+        if (connection instanceof HttpsURLConnection secure) {
+            secure.setSSLSocketFactory(SystemTrustManager.sockets());
+        }
+        connection.setConnectTimeout(TIMEOUT_MILLIS);
+        connection.setReadTimeout(TIMEOUT_MILLIS);
+        connection.setInstanceFollowRedirects(false);
+        headers.forEach(connection::setRequestProperty);
+        connection.setRequestProperty("Accept", accept);
+        try {
+            Answer answer = reader.read(connection);
+            connection.getInputStream().close();
+            return answer;
+        } catch (IOException | RuntimeException failed) {
+            connection.disconnect();
+            throw failed;
+        }
+    }
+
+    /** Opens the body of an answer. */
+    interface Body {
+        InputStream open() throws IOException;
+    }
+
+    /** Thrown for an answer whose status is not 200. */
+    static final class StatusException extends IOException {
+        private static final long serialVersionUID = 1L;
+        private final int status;
+
+        StatusException(int status) {
+            super("the answer has the status " + status);
+            this.status = status;
+        }
+
+        int status() {
+            return status;
+        }
+    }
+
+    /** Reads a body to its end, and leaves it open. */
+    static Answer answer(int status, Body body, Function<String, Optional<String>> header, Answer last)
+            throws IOException {
+        requireOk(status);
+        return new Answer(
+                ByteBuffer.wrap(read(body.open(), last)),
+                header.apply("Content-Encoding").equals(Optional.of("gzip")),
+                header.apply("X-Next-Page"));
+    }
+
+    private static void requireOk(int status) throws StatusException {
+        if (status != HttpURLConnection.HTTP_OK) {
+            throw new StatusException(status);
+        }
+    }
+
+    private static byte[] read(InputStream in, Answer last) throws IOException {
+        CopyOnChangeBuffer page = last.next();
+        copy(in, page);
+        return page.bytes();
+    }
+
+    private static void copy(InputStream in, OutputStream out) throws IOException {
+        Deadline end = Deadline.after(WHOLE);
+        byte[] piece = new byte[PIECE];
+        int size = 0;
+        for (int read = in.read(piece); read >= 0; read = in.read(piece)) {
+            size += read;
+            if (size > MAX) {
+                throw new IOException("the answer is larger than " + MAX + " bytes");
+            }
+            if (end.hasPassed()) {
+                throw new IOException("the response timed out");
+            }
+            out.write(piece, 0, read);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package org.bolabaden.outrider.health.outliers;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+
+/**
+ * The backends of one service that may serve as far as checks and drains go.
+ *
+ * @param up the backends that may serve
+ * @param doubted those of them whose last check failed, so that the checks are about to decide
+ */
+record HealthyUndrainedBackends(Service service, List<Backend> up, Set<BackendId> doubted) {
+    /**
+     * Finds the service's backends that pass their checks and may serve. That includes backends taken out for failing
+     * visitors' requests, which the plan shows as held.
+     */
+    static HealthyUndrainedBackends of(
+            BackendsInRotation.Members members, Function<BackendId, Optional<BackendHealth>> health) {
+        List<Backend> up = members.readyOrHeld()
+                .filter(backend -> backend.weight().value() > 0)
+                .filter(backend -> health.apply(backend.id())
+                        .filter(known -> known.verdict().up())
+                        .isPresent())
+                .toList();
+        Set<BackendId> doubted = up.stream()
+                .map(Backend::id)
+                .filter(backend -> health.apply(backend)
+                        .flatMap(BackendHealth::last)
+                        .filter(result -> !result.passed())
+                        .isPresent())
+                .collect(Collectors.toSet());
+        return new HealthyUndrainedBackends(members.service(), up, doubted);
+    }
+
+    Set<BackendId> ids() {
+        return up.stream().map(Backend::id).collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns true if weights alone decide which backend gets a request, and neither a cookie nor the open connections.
+     */
+    boolean goByWeight() {
+        return service.balance() == BalanceAlgorithm.ROUNDROBIN
+                && !service.site().sticky()
+                && service.route().filter(DiscoveredRoute::sticky).isEmpty();
+    }
+
+    /**
+     * Returns true if requests are split by weight between this backend and those twins, so that a lower weight moves
+     * requests to them. That is not so between a local backend and its standbys on other nodes, nor for a container
+     * that has its own router in this node's Traefik.
+     */
+    boolean sharesRequests(Backend backend, Set<BackendId> twins) {
+        List<Backend> others =
+                up.stream().filter(twin -> twins.contains(twin.id())).toList();
+        boolean localTwin = others.stream().anyMatch(Backend::local);
+        return goByWeight()
+                && (backend.local() ? localTwin && service.route().isEmpty() : !localTwin && !others.isEmpty());
+    }
+}

@@ -1,0 +1,91 @@
+package org.bolabaden.outrider.health.sentinel;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.sentinel.replies.PrimaryServerInfo;
+import org.bolabaden.outrider.health.sentinel.replies.ServerInfo;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.FaultTracker;
+
+/**
+ * Warns of a primary without persistence, and reports each restart of a primary. A primary that is back before the
+ * Sentinels call it down stays the primary, and its replicas replace their data with whatever it has loaded. One thread
+ * may look; any thread may read the losses.
+ */
+final class RedisDataLossDetector {
+    // Nothing tells Outrider that the data was restored, so the status shows a loss for this long.
+    private static final Duration SHOWN = Duration.ofHours(1);
+
+    private final Map<ServiceName, Seen> seen = new HashMap<>();
+    private final FaultTracker<ServiceName> warned = new FaultTracker<>();
+    private final Map<ServiceName, DataLoss> losses = new ConcurrentHashMap<>();
+
+    private record Seen(Endpoint primary, ServerInfo info) {}
+
+    /** Compares each primary with its last report, and returns the new restart and persistence events. */
+    List<Event> look(PrimaryTracker.Snapshot snapshot, Map<Endpoint, PrimaryServerInfo> facts, Instant now) {
+        seen.keySet().retainAll(snapshot.services());
+        warned.retain(snapshot.services());
+        losses.keySet().retainAll(snapshot.services());
+        losses.values().removeIf(loss -> loss.at().plus(SHOWN).isBefore(now));
+        List<Event> events = new ArrayList<>();
+        snapshot.finders()
+                .forEach((service, detector) -> detector.offeredAt().ifPresent(primary -> {
+                    PrimaryServerInfo known = facts.getOrDefault(primary, PrimaryServerInfo.NONE);
+                    known.info()
+                            .flatMap(info -> restart(service, new Seen(primary, info), now))
+                            .ifPresent(events::add);
+                    if (known.lacksPersistence() && warned.begins(service)) {
+                        events.add(notPersistent(service, primary));
+                    }
+                }));
+        return events;
+    }
+
+    private Optional<Event> restart(ServiceName service, Seen after, Instant now) {
+        Seen before = seen.put(service, after);
+        if (before == null
+                || !before.primary().equals(after.primary())
+                || before.info().runId().equals(after.info().runId())) {
+            return Optional.empty();
+        }
+        long had = before.info().keys();
+        long has = after.info().keys();
+        // Losing half of the keys counts as data loss. Keys expire and clients write meanwhile, so the count is seldom
+        // unchanged after a harmless restart, and seldom 0 after a loss.
+        if (had > 0 && has <= had / 2) {
+            DataLoss loss = new DataLoss(service, after.primary(), now, had, has);
+            losses.put(service, loss);
+            return Optional.of(Event.error("primary_lost_data")
+                    .service(service)
+                    .backend(after.primary())
+                    .reason(loss.reason() + "; check its volume, and restore a backup"));
+        }
+        return Optional.of(Event.warn("primary_restarted")
+                .service(service)
+                .backend(after.primary())
+                .reason("the primary restarted without a failover: it had " + had + " keys and has " + has
+                        + "; writes that were not on its disk are lost"));
+    }
+
+    private static Event notPersistent(ServiceName service, Endpoint primary) {
+        return Event.warn("primary_not_persistent")
+                .service(service)
+                .backend(primary)
+                .reason("the primary keeps its data in memory only, so a restart empties it and its replicas: set"
+                        + " 'appendonly yes' on every Redis of " + service);
+    }
+
+    /** Returns the latest data loss of each service within the last hour. */
+    List<DataLoss> losses() {
+        return List.copyOf(losses.values());
+    }
+}

@@ -1,0 +1,44 @@
+package org.bolabaden.outrider.health.weights;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.Percent;
+import org.jspecify.annotations.Nullable;
+
+/** Protects the servers that have less than half of the pool's highest configured weight: the operator wants few clients there. Pure. */
+final class CanaryOverloadGuard {
+    // Shedding half of the pool's weight would double a canary's share. The rest is left for the rounding of weights.
+    private static final double MAX_SHED = 0.45;
+
+    private CanaryOverloadGuard() {}
+
+    static Predicate<PoolMember> among(List<PoolMember> members) {
+        int highest = members.stream().mapToInt(PoolMember::weight).max().orElse(0);
+        return member -> member.weight() > 0 && 2 * member.weight() < highest;
+    }
+
+    /** Returns the lowered shares, raised as far as it takes to keep each canary below twice its configured share. */
+    static Map<BackendId, ReducedWeight> protect(List<PoolMember> members, Map<BackendId, ReducedWeight> lowered) {
+        double allowed =
+                MAX_SHED * members.stream().mapToInt(PoolMember::weight).sum();
+        double shed = members.stream()
+                .mapToDouble(member -> member.weight() * lost(lowered.get(member.id())) / 100.0)
+                .sum();
+        if (shed <= allowed || members.stream().noneMatch(among(members))) {
+            return lowered;
+        }
+        return lowered.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, one -> raised(one.getValue(), allowed / shed)));
+    }
+
+    private static ReducedWeight raised(ReducedWeight share, double part) {
+        return new ReducedWeight(new Percent(100 - (int) Math.ceil(part * lost(share))), share.why());
+    }
+
+    private static int lost(@Nullable ReducedWeight share) {
+        return share == null ? 0 : 100 - share.percent().points();
+    }
+}

@@ -1,0 +1,27 @@
+package org.bolabaden.outrider.plan;
+
+import java.time.Instant;
+import org.bolabaden.outrider.config.registry.Configuration;
+
+/**
+ * A plan on its way to the appliers.
+ *
+ * @param running the registry and settings that it was made from
+ * @param undecided whether a backend waits for its first check
+ * @param byTime whether only the passing of time called for it
+ * @param lookedAt when the plan's inputs were read
+ * @param causedAt the {@link System#nanoTime} of the first event that it answers
+ */
+public record PlanToApply(
+        Plan plan, Configuration running, boolean undecided, boolean byTime, Instant lookedAt, long causedAt) {
+    /**
+     * Returns true if both updates have the same service plans, routing and configuration, and agree on whether a first check is
+     * pending.
+     */
+    public boolean sameAs(PlanToApply other) {
+        return plan.services().equals(other.plan.services())
+                && plan.fleet().equals(other.plan.fleet())
+                && running.equals(other.running)
+                && undecided == other.undecided;
+    }
+}

@@ -1,0 +1,276 @@
+package org.bolabaden.outrider.report.api.json;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.HostPathRoute;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
+import org.bolabaden.outrider.plan.EventSilences;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.report.history.Uptime;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.observe.Traffic;
+import org.bolabaden.outrider.support.observe.Version;
+
+/** The data from which the status page is drawn, as JSON. It is kept small, because the page fetches it often. */
+public final class StatusPageJson {
+    private StatusPageJson() {}
+
+    /**
+     * All data that the status page shows.
+     *
+     * @param now the sidecar's clock, which may differ from the reader's
+     * @param nodes this one first, then in the registry's order
+     * @param services in the registry's order, then the names that TLS passthrough serves; only those that were asked for
+     */
+    public record Page(
+            String node,
+            String version,
+            Instant now,
+            Instant started,
+            StatusJson.RegistryStatus registry,
+            StatusJson.HaproxyStatus haproxy,
+            List<StatusJson.Output> outputs,
+            @JsonProperty("isolation") Optional<SuspectedPartition> isolation,
+            List<String> nodes,
+            List<Row> services,
+            OverviewJson overview,
+            Map<String, Condition> nodeConditions) {}
+
+    /**
+     * One service on the status page.
+     *
+     * @param primary {@code offered}, {@code withheld} or {@code unknown}; absent: it has none
+     * @param panic why the service is in panic mode, which ignores its verdicts
+     * @param muted why the events of its backends are muted
+     * @param url where a client reaches it
+     * @param hours with {@code uptime}: the last day, as in {@link Uptime}
+     * @param discovered present for a site of Traefik's labels, whose checks tell nothing of the application's speed
+     * @param label how the page names a wildcard host, such as {@code *.apps.example.org}
+     */
+    record Row(
+            String name,
+            String section,
+            Optional<Integer> port,
+            Optional<String> primary,
+            Optional<String> panic,
+            Optional<String> muted,
+            List<Cell> backends,
+            Condition condition,
+            Optional<String> url,
+            String hours,
+            Optional<Double> uptime,
+            Optional<Traffic> traffic,
+            Optional<Boolean> discovered,
+            Optional<String> label) {}
+
+    /**
+     * One backend on the status page. {@code status}, {@code state} and {@code weight} are as in
+     * {@link ServiceJson.Backend}.
+     *
+     * @param serving whether new sessions go to it now, according to the proxy
+     * @param out why the proxy gives it none although the plan has it ready; absent if the proxy does use it, or the
+     *     plan does not have it ready
+     * @param fallback whether it serves only when no active backend is left
+     * @param since since when it has that status, in milliseconds since 1970
+     * @param fault why its last check failed; absent: it passed, or there was none
+     * @param latency how long its last checks took in microseconds, the oldest first, -1 for one that failed; absent if
+     *     not requested
+     * @param medianMicros the median duration of those of its last five checks that passed; absent if none did
+     * @param planned present while it is drained or in a maintenance window
+     * @param responseMicros the mean time of its latest responses through this node; absent if no proxy tells it
+     * @param failing why requests fail there, whatever its checks say
+     */
+    record Cell(
+            String backend,
+            String node,
+            String status,
+            String state,
+            boolean serving,
+            Optional<String> out,
+            boolean fallback,
+            int weight,
+            Optional<Long> since,
+            Optional<String> fault,
+            Optional<int[]> latency,
+            Optional<Integer> medianMicros,
+            Optional<Boolean> planned,
+            Optional<List<ServiceJson.Container>> containers,
+            Optional<Integer> responseMicros,
+            Optional<String> failing) {}
+
+    /**
+     * Returns the data for the status page.
+     *
+     * @param names the services to include; empty for all
+     * @param latency whether each backend comes with the durations of its last checks
+     */
+    public static Page page(StageQueryFacade stages, Set<String> names, boolean latency) {
+        Map<BackendId, BackendHealth> health = stages.health().snapshot();
+        Verdict overview = stages.overview();
+        Rows rows = new Rows(
+                stages,
+                overview,
+                health,
+                stages.proxies(),
+                EventSilences.planned(stages.services(), stages.drains().inForce(), Instant.now()),
+                BackendTrafficDetails.of(stages),
+                latency);
+        return new Page(
+                stages.settings().node().value(),
+                Version.number(),
+                Instant.now(),
+                stages.started(),
+                StatusJson.registry(stages),
+                StatusJson.haproxy(stages),
+                StatusJson.outputs(stages.outputs().statuses()),
+                stages.health().isolation(),
+                List.copyOf(overview.nodes().keySet()),
+                rows.of(
+                        stages.plan(),
+                        service ->
+                                names.isEmpty() || names.contains(service.name().value())),
+                OverviewJson.of(overview),
+                overview.nodes());
+    }
+
+    /** Makes the rows of one page. */
+    private record Rows(
+            StageQueryFacade stages,
+            Verdict overview,
+            Map<BackendId, BackendHealth> health,
+            BackendsReceivingTraffic proxies,
+            EventSilences planned,
+            BackendTrafficDetails.Source details,
+            boolean latency) {
+        List<Row> of(Plan plan, Predicate<Service> asked) {
+            return Stream.concat(
+                            plan.services().values().stream()
+                                    .filter(one -> asked.test(one.service()))
+                                    .map(this::row),
+                            PlannedRouting.of(plan).passed().stream()
+                                    .filter(one -> asked.test(one.service()))
+                                    .map(this::passedRow))
+                    .toList();
+        }
+
+        private Row passedRow(PassthroughService passed) {
+            String name = passed.service().name().value();
+            Uptime uptime = stages.history().ofService(name);
+            return new Row(
+                    name,
+                    passed.service().section().key(),
+                    Optional.of(passed.copies().name().port()),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    PassthroughServiceJson.cells(passed, details),
+                    overview.services().getOrDefault(name, Condition.UNKNOWN),
+                    Optional.empty(),
+                    uptime.hours(),
+                    uptime.day(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
+        }
+
+        private Row row(ServicePlan plan) {
+            Service service = plan.service();
+            BackendsReceivingTraffic.Served served = proxies.served(plan);
+            Uptime uptime = stages.history().ofService(service.name().value());
+            return new Row(
+                    service.name().value(),
+                    service.section().key(),
+                    service.port().stream().boxed().findFirst(),
+                    Optional.ofNullable(stages.primaries().statuses().get(service.name()))
+                            .map(PrimaryJson::state),
+                    plan.panic(),
+                    plan.allMuted(),
+                    plan.servers().stream().map(server -> cell(server, served)).toList(),
+                    overview.services().getOrDefault(service.name().value(), Condition.UNKNOWN),
+                    url(service),
+                    uptime.hours(),
+                    uptime.day(),
+                    stages.history().traffic(service.name().value()),
+                    service.route().map(any -> true),
+                    service.route()
+                            .map(DiscoveredRoute::host)
+                            .filter(HostNameOrWildcard::isPattern)
+                            .map(host -> service.name().value().replace(host.sample(), host.text())));
+        }
+
+        /**
+         * Returns a link to the service. It uses plain HTTP if this node terminates no TLS; a proxy in front that does
+         * will redirect.
+         */
+        private Optional<String> url(Service service) {
+            if (service.route().isPresent()) {
+                return service.route().map(DiscoveredRoute::link);
+            }
+            NodeSettings settings = stages.settings();
+            boolean secure =
+                    settings.traefik().httpsEntryPoint().isPresent() || CertificatePaths.haproxyEndsTls(settings);
+            return service.hosts().stream()
+                    .filter(host -> service.section() == ServicesYamlSection.HTTP
+                            && !host.isWild()
+                            && host.text().contains("."))
+                    .findFirst()
+                    .map(host -> (secure ? "https://" : "http://")
+                            + host.text()
+                            + service.site().reach().paths().stream()
+                                    .map(HostPathRoute::stem)
+                                    .findFirst()
+                                    .orElse("/"));
+        }
+
+        private Cell cell(ServerPlan server, BackendsReceivingTraffic.Served served) {
+            BackendId id = server.backend().id();
+            Optional<BackendHealth> checked = Optional.ofNullable(health.get(id));
+            Optional<BackendVerdict> verdict = checked.map(BackendHealth::verdict);
+            BackendTrafficDetails copy = details.of(server.backend(), served.serving(server));
+            return new Cell(
+                    server.backend().id().endpoint().toString(),
+                    server.backend().node().value(),
+                    verdict.map(BackendVerdict::status)
+                            .orElse(BackendVerdict.Status.UNVERIFIED)
+                            .word(),
+                    server.admin().word(),
+                    served.serving(server),
+                    served.out(server).map(BackendsReceivingTraffic.Out::reason),
+                    server.role() == ServerPlan.Role.FALLBACK,
+                    served.weights(server).now(),
+                    verdict.map(known -> stages.history().since(id, known).toEpochMilli()),
+                    checked.flatMap(BackendHealth::last)
+                            .flatMap(ProbeResult::failure)
+                            .map(Object::toString),
+                    latency ? Optional.of(stages.recentChecks().micros(id)) : Optional.empty(),
+                    stages.recentChecks().medianMicros(id),
+                    planned.reason(server.backend()).map(any -> true),
+                    copy.containers(),
+                    copy.responseMicros(),
+                    copy.failing());
+        }
+    }
+}

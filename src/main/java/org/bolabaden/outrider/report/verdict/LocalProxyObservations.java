@@ -1,0 +1,30 @@
+package org.bolabaden.outrider.report.verdict;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
+
+/**
+ * What this node has seen of its own proxies. A service for which it has no way is not verified.
+ *
+ * @param faults what Traefik's routers, the handshakes and Docker's health checks hold against a name
+ * @param ofOwners the requests that other nodes have sent to their own containers in vain
+ * @param routed the services whose routers were read back from Traefik
+ * @param certificates describes the certificate that the proxy shows for each host
+ * @param labelled the services that come from Outrider's own labels
+ */
+public record LocalProxyObservations(
+        List<RouteHealthObservation> ways,
+        List<VerdictInput.OfName> faults,
+        List<VerdictInput.OfName> ofOwners,
+        Set<String> routed,
+        Map<String, String> certificates,
+        List<NodeHop> hops,
+        Set<String> labelled) {
+
+    /** Returns the evidence of a node that has seen these ways, and nothing else. */
+    public static LocalProxyObservations of(List<RouteHealthObservation> ways) {
+        return new LocalProxyObservations(ways, List.of(), List.of(), Set.of(), Map.of(), List.of(), Set.of());
+    }
+}

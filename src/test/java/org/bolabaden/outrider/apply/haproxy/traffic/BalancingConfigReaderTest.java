@@ -1,0 +1,62 @@
+package org.bolabaden.outrider.apply.haproxy.traffic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.util.Optional;
+import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
+import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.apply.haproxy.Plans;
+import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
+import org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
+import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
+import org.bolabaden.outrider.plan.Plan;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+class BalancingConfigReaderTest {
+    @Test
+    void aCanaryIsKnownByTheFilesWeightAlthoughTheRegistryHasNone() {
+        PoolBalancingConfig balancing = with("balance roundrobin");
+
+        assertThat(balancing.weights().values()).containsExactlyInAnyOrder(95, 5);
+        assertThat(balancing.dedicated()).isEmpty();
+        assertThat(balancing.fixed()).isFalse();
+    }
+
+    @Test
+    void useServerDedicatesTheServerThatItNames() {
+        assertThat(with("use-server two if { src 127.0.0.9 }").dedicated())
+                .extracting(server -> server.endpoint().port())
+                .containsExactly(2);
+    }
+
+    @Test
+    void useServerWithAnExpressionDedicatesAll() {
+        assertThat(with("use-server %[var(txn.shard)] if TRUE").dedicated()).hasSize(2);
+    }
+
+    @Test
+    void aHashKeepsItsWeights() {
+        assertThat(with("balance source").fixed()).isTrue();
+    }
+
+    private static PoolBalancingConfig with(String line) {
+        Plan plan =
+                Plans.service("web").ready("127.0.0.1", 1).ready("127.0.0.1", 2).plan(1);
+        try (HaproxyProcess haproxy = HaproxyProcess.of(HaproxyVersion.V2_6)
+                        .frontend("in", "web")
+                        .backend("web", line, "server one 127.0.0.1:1 weight 95", "server two 127.0.0.1:2 weight 5")
+                        .start();
+                HaproxyPlanApplier applier =
+                        DrivenHaproxy.applier(haproxy.runtime(), _ -> {}, ReconcileMetricsListener.NONE, _ -> 0)) {
+            applier.submit(plan);
+            applier.start();
+            return BalancingConfigReader.of(
+                    plan.services().values().iterator().next().service(),
+                    await().until(applier::comparison, Optional::isPresent).orElseThrow());
+        }
+    }
+}

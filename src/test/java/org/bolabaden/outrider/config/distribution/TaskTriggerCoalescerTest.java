@@ -1,0 +1,39 @@
+package org.bolabaden.outrider.config.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class TaskTriggerCoalescerTest {
+    private final TaskTriggerCoalescer rounds = new TaskTriggerCoalescer();
+
+    @Test
+    void whoAskBeforeARoundBeginsShareIt() throws Exception {
+        long one = rounds.ask();
+        long other = rounds.ask();
+        AtomicInteger worked = new AtomicInteger();
+
+        assertThat(rounds.isAsked()).isTrue();
+        rounds.run(worked::incrementAndGet);
+
+        assertThat(rounds.await(one, Duration.ZERO)).isTrue();
+        assertThat(rounds.await(other, Duration.ZERO)).isTrue();
+        assertThat(rounds.isAsked()).isFalse();
+        assertThat(worked).hasValue(1);
+    }
+
+    @Test
+    void whoAsksDuringARoundWaitsForTheNext() throws Exception {
+        rounds.ask();
+        long[] late = new long[1];
+
+        rounds.run(() -> late[0] = rounds.ask());
+
+        assertThat(rounds.await(late[0], Duration.ofMillis(20))).isFalse();
+        assertThat(rounds.isAsked()).isTrue();
+        rounds.run(() -> {});
+        assertThat(rounds.await(late[0], Duration.ZERO)).isTrue();
+    }
+}

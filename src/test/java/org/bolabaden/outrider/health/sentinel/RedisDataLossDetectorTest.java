@@ -1,0 +1,86 @@
+package org.bolabaden.outrider.health.sentinel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.NEW;
+import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.SERVICE;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.health.sentinel.decision.FailoverFixture;
+import org.bolabaden.outrider.health.sentinel.replies.PrimaryServerInfo;
+import org.bolabaden.outrider.health.sentinel.replies.ServerInfo;
+import org.bolabaden.outrider.support.observe.Event;
+import org.junit.jupiter.api.Test;
+
+class RedisDataLossDetectorTest {
+    private final FailoverFixture scene = FailoverFixture.calm();
+    private final RedisDataLossDetector watch = new RedisDataLossDetector();
+
+    private List<String> look(String runId, long keys, boolean appendOnly, Optional<Boolean> snapshots) {
+        PrimaryServerInfo facts =
+                PrimaryServerInfo.NONE.withSnapshots(snapshots).withInfo(new ServerInfo(runId, keys, appendOnly));
+        return watch
+                .look(
+                        new PrimaryTracker.Snapshot(Map.of(SERVICE, scene.follower())),
+                        Map.of(scene.offered().orElseThrow(), facts),
+                        scene.now())
+                .stream()
+                .map(Event::name)
+                .toList();
+    }
+
+    private List<String> look(String runId, long keys) {
+        return look(runId, keys, true, Optional.of(false));
+    }
+
+    @Test
+    void aRestartIsALossOnlyIfMostKeysAreGone() {
+        look("a", 1_000);
+
+        assertThat(look("b", 990)).containsExactly("primary_restarted");
+        assertThat(watch.losses()).isEmpty();
+        assertThat(look("c", 3)).containsExactly("primary_lost_data");
+        assertThat(look("c", 3)).isEmpty();
+    }
+
+    @Test
+    void aLossIsShownForAnHour() {
+        look("a", 10);
+        look("b", 0);
+
+        scene.clockSet(3_599);
+        look("b", 0);
+        assertThat(watch.losses()).hasSize(1);
+        scene.clockSet(2);
+        look("b", 0);
+        assertThat(watch.losses()).isEmpty();
+    }
+
+    @Test
+    void deletedKeysAndAFailoverAreNoRestart() {
+        look("a", 1_000);
+        assertThat(look("a", 0)).isEmpty();
+
+        scene.votedFor(NEW, 2);
+        assertThat(look("b", 0)).isEmpty();
+    }
+
+    @Test
+    void onlyAPrimaryThatIsKnownToSaveNothingIsWarnedOfAndOnlyOnce() {
+        assertThat(look("a", 1, false, Optional.of(true))).isEmpty();
+        assertThat(look("a", 1, false, Optional.empty())).isEmpty();
+
+        assertThat(look("a", 1, false, Optional.of(false))).containsExactly("primary_not_persistent");
+        assertThat(look("a", 1, false, Optional.of(false))).isEmpty();
+    }
+
+    @Test
+    void keysAreCountedInAllDatabasesOnceTheyAreLoaded() {
+        String info =
+                "# Server\r\nrun_id:abc\r\nloading:%d\r\naof_enabled:1\r\ndb0:keys=2,expires=0\r\ndb9:keys=5,expires=1\r\n";
+
+        assertThat(ServerInfo.parse(info.formatted(0))).contains(new ServerInfo("abc", 7, true));
+        assertThat(ServerInfo.parse(info.formatted(1))).isEmpty();
+    }
+}
