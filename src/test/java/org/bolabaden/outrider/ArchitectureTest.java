@@ -271,8 +271,9 @@ class ArchitectureTest {
                 .takeWhile(line -> line.startsWith("|"));
 
         assertThat(rows.map(row -> row.split("`", -1)[1]))
-                .containsExactlyElementsOf(
-                        Stream.of(ServerStateRule.values()).map(ServerStateRule::word).toList());
+                .containsExactlyElementsOf(Stream.of(ServerStateRule.values())
+                        .map(ServerStateRule::word)
+                        .toList());
     }
 
     @Nested

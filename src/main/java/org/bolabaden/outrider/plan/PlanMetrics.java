@@ -62,7 +62,8 @@ public record PlanMetrics(
         }
     }
 
-    private static OneService read(ServicePlan plan, Map<BackendId, BackendHealth> known, BackendsReceivingTraffic proxies) {
+    private static OneService read(
+            ServicePlan plan, Map<BackendId, BackendHealth> known, BackendsReceivingTraffic proxies) {
         BackendsReceivingTraffic.Served served = proxies.served(plan);
         List<OneBackend> backends = new ArrayList<>();
         for (ServerPlan server : plan.servers()) {

@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.plan;
 
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 
 /** The outcomes of the {@link ServerStateRule}s: each makes a server's plan, at its full weight and with its reason. Pure. */
 record ServerPlanFactory(ServerStateRuleInput server, ServerStateRule rule) {
@@ -38,7 +38,8 @@ record ServerPlanFactory(ServerStateRuleInput server, ServerStateRule rule) {
             return ready("down, and stays in service: no other backend can serve, and Outrider's health check has"
                     + " never passed, so the check may be wrong; " + server.evidence());
         }
-        String why = server.pool().heldServe() ? "serves because no other backend"
+        String why = server.pool().heldServe()
+                ? "serves because no other backend"
                 : "kept as a backup because no other remote backend";
         return ready((server.isEjected() ? "ejected, " : "flapping, ") + why + " is up: " + server.evidence());
     }

@@ -57,7 +57,8 @@ public record ServerStateChangeOptions(Order order, boolean keptIfLast, boolean 
     }
 
     static ServerStateChangeOptions out(ServerStateRuleInput server, Order order) {
-        return new ServerStateChangeOptions(order, false, order == Order.OMIT, server.is(BackendVerdict::repeatsHaproxy));
+        return new ServerStateChangeOptions(
+                order, false, order == Order.OMIT, server.is(BackendVerdict::repeatsHaproxy));
     }
 
     static ServerStateChangeOptions out(ServerStateRuleInput server) {

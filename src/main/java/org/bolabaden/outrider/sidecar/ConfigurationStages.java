@@ -47,7 +47,10 @@ record ConfigurationStages(
      * @param read the registry, if the command line has read it already
      */
     static ConfigurationStages of(
-            StageContext context, SidecarLaunchInputs launch, Optional<LoadedRegistry> read, StageForwardReferences later)
+            StageContext context,
+            SidecarLaunchInputs launch,
+            Optional<LoadedRegistry> read,
+            StageForwardReferences later)
             throws ConfigurationException {
         Path state = context.stateDirectory();
         EventLog events = context.events();

@@ -54,8 +54,8 @@ record ProxyStages(
                 new HaproxyStage.Listeners(haproxyMetrics, primaries::noted, feedback::onFirstSeen, feedback));
         haproxy.ifPresent(stage -> haproxyMetrics.driven(context.meters()));
         Runnable render = () -> stages.get().outputs().look();
-        TraefikSnapshotRouterPlanner traefik =
-                TraefikSnapshotRouterPlanner.following(configuration.poller().health(), configuration::settings, render, events);
+        TraefikSnapshotRouterPlanner traefik = TraefikSnapshotRouterPlanner.following(
+                configuration.poller().health(), configuration::settings, render, events);
         TraefikMetricsExporter traefikMetrics = new TraefikMetricsExporter(
                 () -> configuration.settings().traefik().metrics(),
                 () -> configuration.services().services().keySet(),

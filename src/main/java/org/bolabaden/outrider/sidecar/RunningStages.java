@@ -28,7 +28,8 @@ final class RunningStages {
     private final NotificationStage notifications;
     private final List<Stage> all = new CopyOnWriteArrayList<>();
     private final AtomicBoolean plannedAsRemoved = new AtomicBoolean();
-    private final AtomicReference<LocallyKnownNodeAddresses> judgedBy = new AtomicReference<>(LocallyKnownNodeAddresses.NONE);
+    private final AtomicReference<LocallyKnownNodeAddresses> judgedBy =
+            new AtomicReference<>(LocallyKnownNodeAddresses.NONE);
 
     // The configuration that the stages got last, guarded by this object's lock.
     private Optional<Configuration> followed = Optional.empty();
@@ -60,7 +61,8 @@ final class RunningStages {
             stage.configure(running);
         });
         stages().planner().replan();
-        MissingExecutableCheck.of(running.settings().templates(), System.getenv().getOrDefault("PATH", ""))
+        MissingExecutableCheck.of(
+                        running.settings().templates(), System.getenv().getOrDefault("PATH", ""))
                 .forEach(line ->
                         stages().events().emit(Event.warn("program_missing").reason(line)));
         stages().events()

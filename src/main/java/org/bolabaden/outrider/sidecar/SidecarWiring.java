@@ -61,8 +61,8 @@ import org.bolabaden.outrider.report.notify.send.UncleanStopNotifier;
 import org.bolabaden.outrider.report.otlp.BackgroundOtlpExporter;
 import org.bolabaden.outrider.report.stages.FailingComponents;
 import org.bolabaden.outrider.report.stages.OperatorActions;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.bolabaden.outrider.report.stages.ServicesMissingFromProxies;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.bolabaden.outrider.report.stages.StatusEvaluationStage;
 import org.bolabaden.outrider.report.stages.TraefikDrainProgress;
 import org.bolabaden.outrider.report.statuspage.PublicStatusServer;
@@ -113,8 +113,8 @@ class SidecarWiring {
         notifications.follow(settings.receivers());
         running = new RunningStages(this::stages, notifications);
         running.addAll(List.of(new FailingComponents(events, running::heartbeats)));
-        Optional<BackgroundOtlpExporter> otlp =
-                BackgroundOtlpExporter.start(settings, version, events, new BackgroundOtlpExporter.Series(prometheus, this::series), clock);
+        Optional<BackgroundOtlpExporter> otlp = BackgroundOtlpExporter.start(
+                settings, version, events, new BackgroundOtlpExporter.Series(prometheus, this::series), clock);
         boolean upgraded = OutriderUpgradeDetector.ranHere(settings.stateDir());
 
         ServicesExpectedAfterRestore.keepWanted(settings.node(), settings.stateDir(), events, clock.instant());

@@ -23,7 +23,8 @@ final class StageForwardReferences {
     private final Supplier<HealthCheckStages> checks;
     private final RunningStages running;
 
-    StageForwardReferences(Supplier<StageQueryFacade> stages, Supplier<HealthCheckStages> checks, RunningStages running) {
+    StageForwardReferences(
+            Supplier<StageQueryFacade> stages, Supplier<HealthCheckStages> checks, RunningStages running) {
         this.stages = stages;
         this.checks = checks;
         this.running = running;

@@ -18,7 +18,8 @@ class AbsentBackendsTest {
         Situation situation = new Situation().with(ONE, Status.ABSENT).down(OTHER);
 
         assertThat(situation.server(ONE).serving()).isFalse();
-        assertThat(situation.server(ONE).handling()).isEqualTo(new ServerStateChangeOptions(Order.OMIT, false, true, false));
+        assertThat(situation.server(ONE).handling())
+                .isEqualTo(new ServerStateChangeOptions(Order.OMIT, false, true, false));
         assertThat(situation.server(ONE).reason()).startsWith("absent: ");
     }
 

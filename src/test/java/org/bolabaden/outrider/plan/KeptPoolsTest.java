@@ -39,7 +39,8 @@ class KeptPoolsTest {
         for (long seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);
             Map<Backend, BackendSnapshot> known = new LinkedHashMap<>();
-            BACKENDS.forEach(backend -> known.put(backend, Situation.judged(Status.UP, HealthVerdictReason.FIRST_CHECK, 200)));
+            BACKENDS.forEach(
+                    backend -> known.put(backend, Situation.judged(Status.UP, HealthVerdictReason.FIRST_CHECK, 200)));
             Instant now = Situation.NOW.minusSeconds(120);
             PlanResult last = new Situation().decide();
             Optional<Backend> drained = Optional.empty();

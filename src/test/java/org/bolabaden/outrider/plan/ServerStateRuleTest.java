@@ -10,8 +10,8 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
-import org.bolabaden.outrider.health.verdicts.HealthVerdictReason;
 import org.bolabaden.outrider.health.verdicts.Evidence;
+import org.bolabaden.outrider.health.verdicts.HealthVerdictReason;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +34,8 @@ class ServerStateRuleTest {
         "DOWN, NEVER_PASSED, DOWN, APPLY, true",
         "ABSENT, TOLD, ABSENT, OMIT, false"
     })
-    void besideOneThatServes(Status status, HealthVerdictReason verdict, ServerStateRule rule, Order order, boolean keptIfLast) {
+    void besideOneThatServes(
+            Status status, HealthVerdictReason verdict, ServerStateRule rule, Order order, boolean keptIfLast) {
         ServerPlan server =
                 new Situation().with(ONE, judged(status, verdict, 0)).up(TWO).server(ONE);
 

@@ -9,10 +9,10 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
-import org.bolabaden.outrider.config.registry.routes.TrustedForwardingSecrets;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
+import org.bolabaden.outrider.config.registry.routes.TrustedForwardingSecrets;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
@@ -52,7 +52,12 @@ class SpilloverPoolTest {
                 List.of(),
                 List.of());
         NodeForwardingConfig forwarding = new NodeForwardingConfig(
-                        Optional.of(hop), List.of(), List.of(), "", TraefikEntryPointNames.UNKNOWN, TrustedForwardingSecrets.NONE)
+                        Optional.of(hop),
+                        List.of(),
+                        List.of(),
+                        "",
+                        TraefikEntryPointNames.UNKNOWN,
+                        TrustedForwardingSecrets.NONE)
                 .withWaysBack(Map.of(SHOP.name(), List.of(node(1))));
 
         assertThat(SpilloverPool.of(plan, forwarding).flatMap(pool -> pool.servers().stream()))

@@ -55,7 +55,7 @@ final class PemBundleCodec {
     private static CertificateWithKey one(MatchResult comment, ParsedPem pem) throws UnusableCertificateException {
         if (pem.keys().size() != 1 || !HostName.isValid(comment.group(2))) {
             throw new UnusableCertificateException("the PEM bundle is damaged; expected"
-                            + " exactly one private key, and a valid node name in Outrider's comment");
+                    + " exactly one private key, and a valid node name in Outrider's comment");
         }
         NodeName node = new NodeName(comment.group(2));
         CertificateOrigin origin = comment.group(1).equals("ordered")

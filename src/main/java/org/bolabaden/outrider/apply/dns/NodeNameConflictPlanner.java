@@ -123,7 +123,7 @@ public final class NodeNameConflictPlanner {
         String name = record.mark().node().orElseThrow();
         String doubt = "the DNS record for " + address
                 + " is tagged with this node's name, but is not for its current address. Outrider will remove it,"
-                            + " unless another running machine with the same node name claims it";
+                + " unless another running machine with the same node name claims it";
         if (question.asked().filter(since -> !now.isBefore(since.plus(wait))).isPresent()) {
             return RecordSetPlan.changing(
                     record.key(),

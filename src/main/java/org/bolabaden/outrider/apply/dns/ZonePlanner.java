@@ -117,8 +117,8 @@ public final class ZonePlanner {
                             + wish.address().getHostAddress()
                             + " that no node has marked as its own; set dns.adopt: true to let this node manage it");
         }
-        ZoneChange adoption = become(other, wish, Purpose.ADOPT, "dns.adopt is set,"
-                            + " and the record has this node's address");
+        ZoneChange adoption =
+                become(other, wish, Purpose.ADOPT, "dns.adopt is set," + " and the record has this node's address");
         int excess = adoption.record().mark().leaving(true).text().length() - OwnerTag.LONGEST;
         return excess > 0 && !other.mark().note().isEmpty()
                 ? RecordSetPlan.settled(

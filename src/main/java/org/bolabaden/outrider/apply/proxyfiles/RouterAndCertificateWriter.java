@@ -143,7 +143,8 @@ public final class RouterAndCertificateWriter implements Stage, DiagnosticsProvi
         return faults.stream().findFirst();
     }
 
-    private static void write(List<Path> rendered, OutriderOwnedRouterFile file, Optional<String> text) throws IOException {
+    private static void write(List<Path> rendered, OutriderOwnedRouterFile file, Optional<String> text)
+            throws IOException {
         for (Path beside : rendered) {
             if (text.isPresent()) {
                 TraefikRouterFileWriter.keep(beside, file, text.get());

@@ -38,8 +38,9 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
         // The checks take a while, and an edit that an operator saved meanwhile must not be overwritten.
         if (!FileContent.areSame(FileContent.read(output), due.disk())) {
             throw new FileSystemException(
-                    output.toString(), null, "the file was changed by another program"
-                            + " while Outrider was validating its replacement");
+                    output.toString(),
+                    null,
+                    "the file was changed by another program" + " while Outrider was validating its replacement");
         }
         RenderedFileState record = kept(due);
         RenderedFileState before = due.disk().map(record::seen).orElse(record);

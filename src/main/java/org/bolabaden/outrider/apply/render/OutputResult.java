@@ -72,8 +72,9 @@ record OutputResult(
             case HAPROXY ->
                 "move that configuration to a custom template, or to a separate file"
                         + " that you pass to HAProxy with a second -f option";
-            case TRAEFIK -> "move that configuration to a custom template, or to a separate file"
-                    + " in the directory of Traefik's file provider";
+            case TRAEFIK ->
+                "move that configuration to a custom template, or to a separate file"
+                        + " in the directory of Traefik's file provider";
             case OTHER -> "move that configuration to a custom template";
         };
     }

@@ -226,7 +226,8 @@ record ProxyReloadCoordinator(
         } catch (IOException fault) {
             undone = "the old file could not be put back (" + ErrorText.words(fault) + ")";
         }
-        String kept = copy.map(path -> ", the rejected configuration is kept as " + path).orElse("");
+        String kept = copy.map(path -> ", the rejected configuration is kept as " + path)
+                .orElse("");
         String whole = rendered.output() + ": was not applied: " + reason + "; " + undone + kept;
         reports.finish(OutputResult.notReloaded(output.template(), whole), clock.instant());
     }

@@ -106,8 +106,8 @@ record RenderDryRun(
                 DirectoryListing.delete(directory);
             }
         } catch (IOException full) {
-            throw new UncheckedIOException("cannot validate the rendered files"
-                    + " in a temporary directory: " + ErrorText.words(full), full);
+            throw new UncheckedIOException(
+                    "cannot validate the rendered files" + " in a temporary directory: " + ErrorText.words(full), full);
         }
     }
 

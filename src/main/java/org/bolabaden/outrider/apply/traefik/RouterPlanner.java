@@ -236,7 +236,10 @@ final class RouterPlanner {
     }
 
     private OfService beside(
-            Service service, Set<String> hosts, Map<UserDefinedRouter, RuleHostCoverage> taking, List<String> middlewares) {
+            Service service,
+            Set<String> hosts,
+            Map<UserDefinedRouter, RuleHostCoverage> taking,
+            List<String> middlewares) {
         List<UserDefinedRouter> guarding =
                 taking.keySet().stream().filter(this::isGuard).toList();
         guarding.forEach(this::remember);
@@ -246,7 +249,7 @@ final class RouterPlanner {
                     true,
                     "has paths that " + guarding.getFirst().shown()
                             + " protects. To keep clients from bypassing that router, Outrider does not serve"
-                                    + " these paths or the service's node-specific"
+                            + " these paths or the service's node-specific"
                             + " host name; "
                             + remedy(guarding.getFirst())));
         }
@@ -321,17 +324,17 @@ final class RouterPlanner {
             return "Outrider cannot read the file that defines the router, so it assumes that the router requires"
                     + " authentication; set traefik.api in"
                     + " watcher.yaml or, if the site is public,"
-                            + " set 'middlewares: []' for the service in services.yaml";
+                    + " set 'middlewares: []' for the service in services.yaml";
         }
         if (!router.unknownKeys().isEmpty()) {
             return "Outrider does not know the router's setting " + String.join(", ", router.unknownKeys())
                     + ", which may restrict access; upgrade Outrider or, if the site is public,"
-                            + " set 'middlewares: []' for the service in services.yaml";
+                    + " set 'middlewares: []' for the service in services.yaml";
         }
         if (router.tcpGuard().isPresent()) {
             return "that router has " + router.tcpGuard().get()
                     + ", which clients could bypass because Traefik would match Outrider's router first;"
-                            + " in services.yaml, give the service its"
+                    + " in services.yaml, give the service its"
                     + " own authentication, or set 'middlewares: []' if the site is public";
         }
         List<String> named = router.middlewares();

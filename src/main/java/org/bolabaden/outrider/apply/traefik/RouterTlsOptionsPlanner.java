@@ -57,7 +57,7 @@ record RouterTlsOptionsPlanner(
                     service,
                     "is not served for its wildcard hosts: the TLS options " + demanding.get()
                             + " may ask for a client certificate, and Traefik applies them only to exact host names;"
-                                    + " replace the wildcards with exact host names in services.yaml");
+                            + " replace the wildcards with exact host names in services.yaml");
             return Patterns.REFUSED;
         }
         boolean alike =

@@ -88,7 +88,8 @@ public final class TraefikSnapshotRouterPlanner implements LocalTraefikModel {
         this.events = events;
         this.keepsMemory = keepsMemory;
         this.disk = new MonitoredStateWriter(
-                events, "after a restart, Outrider would not remember"
+                events,
+                "after a restart, Outrider would not remember"
                         + " which of your Traefik routers restrict access to a service");
         this.memory = SavedTraefikState.read(settings.get().stateDir());
     }
@@ -110,7 +111,8 @@ public final class TraefikSnapshotRouterPlanner implements LocalTraefikModel {
     public static TraefikSnapshotRouterPlanner asked(NodeSettings settings) {
         ApiHealth health = new ApiHealth(event -> {});
         TraefikSnapshot snapshot = TraefikSnapshot.readOnce(settings, health);
-        TraefikSnapshotRouterPlanner traefik = new TraefikSnapshotRouterPlanner(() -> settings, health, () -> {}, event -> {}, false);
+        TraefikSnapshotRouterPlanner traefik =
+                new TraefikSnapshotRouterPlanner(() -> settings, health, () -> {}, event -> {}, false);
         traefik.take(snapshot, false);
         return traefik;
     }

@@ -29,10 +29,9 @@ public record TrustedProxyAddresses(String own, List<String> nodes, Optional<Str
         }
         if (entryPoint.proxyProtocol().insecure()) {
             lacks.removals.add(List.of("entryPoints", name, "proxyProtocol", "insecure"));
-            lacks.warnings.add(
-                    "the entry point " + name + " trusts every client's PROXY header,"
-                            + " so remove proxyProtocol.insecure. If a load balancer is in"
-                            + " front of Traefik, add the load balancer's address to trustedIPs too");
+            lacks.warnings.add("the entry point " + name + " trusts every client's PROXY header,"
+                    + " so remove proxyProtocol.insecure. If a load balancer is in"
+                    + " front of Traefik, add the load balancer's address to trustedIPs too");
         }
         if (entryPoint.notAppendXForwardedFor()) {
             lacks.removals.add(List.of("entryPoints", name, "forwardedHeaders", "notAppendXForwardedFor"));

@@ -45,7 +45,8 @@ final class InsecureAccessAudit {
         }
         lines.addAll(InsecureAccessWarnings.ofSockets(
                 settings,
-                socket -> UnsafeFileWriteAccess.isForEverybody(FileOwnerAndMode.of(socket), FileOwnerAndMode.above(socket))));
+                socket -> UnsafeFileWriteAccess.isForEverybody(
+                        FileOwnerAndMode.of(socket), FileOwnerAndMode.above(socket))));
         return lines;
     }
 

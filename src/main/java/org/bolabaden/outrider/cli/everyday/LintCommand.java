@@ -142,10 +142,12 @@ public final class LintCommand extends JsonOutputBaseCommand {
                 .toList();
         MissingExecutableCheck.of(settings.templates(), System.getenv().getOrDefault("PATH", ""))
                 .forEach(terminal()::remark);
-        warn(MissingExecutableCheck.ofTraefik(settings.templates(), System.getenv().getOrDefault("PATH", "")));
+        warn(MissingExecutableCheck.ofTraefik(
+                settings.templates(), System.getenv().getOrDefault("PATH", "")));
         Registry registry = fetched.get();
         warn(
-                CliComputedRoutingPlan.shrunk(settings, registry, new RegistryHistory(files, settings.stateDir(), event -> {}))
+                CliComputedRoutingPlan.shrunk(
+                                settings, registry, new RegistryHistory(files, settings.stateDir(), event -> {}))
                         .stream()
                         .toList());
         warn(ConfigurationWarnings.of(settings, registry));
@@ -224,8 +226,8 @@ public final class LintCommand extends JsonOutputBaseCommand {
         if (socket.isEmpty() || settings.haproxy().observed()) {
             return List.of();
         }
-        Optional<String> level = haproxy.flatMap(actual ->
-                SocketAdminAccessStatus.levelWarning(new RuntimeSocket(socket.get(), HAPROXY_DEADLINE), actual.worker()));
+        Optional<String> level = haproxy.flatMap(actual -> SocketAdminAccessStatus.levelWarning(
+                new RuntimeSocket(socket.get(), HAPROXY_DEADLINE), actual.worker()));
         return level.map(List::of).orElseGet(() -> socketCauses(settings, socket.get()));
     }
 

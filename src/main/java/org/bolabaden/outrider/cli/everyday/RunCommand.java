@@ -141,7 +141,10 @@ public final class RunCommand extends BaseCommand {
     }
 
     private int run(
-            ConfigurationDirectory files, NodeSettings settings, ReloadSignalHandler signals, BooleanSupplier stopRequested) {
+            ConfigurationDirectory files,
+            NodeSettings settings,
+            ReloadSignalHandler signals,
+            BooleanSupplier stopRequested) {
         int[] exit = {FINE};
         BiConsumer<Integer, Throwable> ended = (code, failure) -> {
             exit[0] = failure == null ? code : BAD_USAGE;

@@ -58,7 +58,9 @@ public final class DiscoveredCommand extends JsonOutputBaseCommand {
         // A sidecar of an earlier release reports neither passthrough routes nor ports.
         List<DiscoveredRoutesJson.Passed> passed = Objects.requireNonNullElse(all.passed(), List.of());
         List<DiscoveredRoutesJson.Port> ports = Objects.requireNonNullElse(all.ports(), List.of());
-        if (all.routes().isEmpty() && passed.isEmpty() && ports.stream().noneMatch(DiscoveredRoutesJson.Port::labelled)) {
+        if (all.routes().isEmpty()
+                && passed.isEmpty()
+                && ports.stream().noneMatch(DiscoveredRoutesJson.Port::labelled)) {
             terminal.say("no node has a route from container labels");
         }
         printPassed(terminal, passed);

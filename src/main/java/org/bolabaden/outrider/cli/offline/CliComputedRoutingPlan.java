@@ -83,7 +83,8 @@ public record CliComputedRoutingPlan(
         return of(configured, Optional.empty());
     }
 
-    private static CliComputedRoutingPlan of(LoadedConfiguration configured, Optional<String> shrunk) throws IOException {
+    private static CliComputedRoutingPlan of(LoadedConfiguration configured, Optional<String> shrunk)
+            throws IOException {
         SidecarClient sidecar = new SidecarClient(configured.settings());
         BackendHealthSnapshot known = BackendHealthSnapshot.ask(sidecar, configured.registry());
         Plan plan = known.plan(

@@ -14,8 +14,10 @@ import picocli.CommandLine.Option;
         description =
                 "Runs three nodes on this machine, shows their failovers in a tour, and keeps them up until Ctrl-C.")
 public final class DemoCommand extends BaseCommand {
-    @Option(names = "--directory", paramLabel = "DIR", description = "Directory for the demo's files"
-            + " (default: a temporary one)")
+    @Option(
+            names = "--directory",
+            paramLabel = "DIR",
+            description = "Directory for the demo's files" + " (default: a temporary one)")
     private @Nullable Path directory;
 
     @Option(names = "--seconds", paramLabel = "N", description = "Stop after N seconds (default: never)")

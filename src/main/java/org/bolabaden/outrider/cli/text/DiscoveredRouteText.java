@@ -23,7 +23,7 @@ public final class DiscoveredRouteText {
                         ? ""
                         : "; " + String.join(", ", route.apart())
                                 + " has another application under the same host name,"
-                                        + " so it gets none of this route's requests");
+                                + " so it gets none of this route's requests");
     }
 
     private static String guard(DiscoveredRoutesJson.Route route) {

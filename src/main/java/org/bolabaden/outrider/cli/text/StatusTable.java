@@ -118,10 +118,9 @@ public final class StatusTable {
         status.overview()
                 .ifPresentOrElse(
                         overview -> OverallStatusText.printCauses(terminal, overview, causes),
-                        () -> terminal.remark(
-                                "the running sidecar is older than this command and cannot list problems;"
-                                        + " restart it with the new release, or"
-                                        + " see 'outrider status --json'"));
+                        () -> terminal.remark("the running sidecar is older than this command and cannot list problems;"
+                                + " restart it with the new release, or"
+                                + " see 'outrider status --json'"));
     }
 
     /** Prints a warning if the node seems to be cut off from the network. */

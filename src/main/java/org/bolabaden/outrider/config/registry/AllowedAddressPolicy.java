@@ -23,8 +23,8 @@ public record AllowedAddressPolicy(Supplier<ServicesYamlPermissions> rights, Pre
             new AllowedAddressPolicy(() -> ServicesYamlPermissions.EVERYTHING, host -> false);
 
     /** The message of the exception that is thrown when a name has no allowed address. */
-    public static final String LOOPBACK = "leads to this node's loopback, which services.yaml may not use"
-            + " (see registry_may in watcher.yaml)";
+    public static final String LOOPBACK =
+            "leads to this node's loopback, which services.yaml may not use" + " (see registry_may in watcher.yaml)";
 
     /**
      * Creates the rule for which addresses this node may connect to. It looks at the current settings and registry at

@@ -20,7 +20,8 @@ public record LocallyKnownNodeAddresses(
         Set<NodeName> alive,
         Set<NodeName> removed) {
     /** What a node knows before it has looked. */
-    public static final LocallyKnownNodeAddresses NONE = new LocallyKnownNodeAddresses(Map.of(), Map.of(), Set.of(), Set.of());
+    public static final LocallyKnownNodeAddresses NONE =
+            new LocallyKnownNodeAddresses(Map.of(), Map.of(), Set.of(), Set.of());
 
     /** Returns true if this node has ever had an answer from another one. */
     public boolean isFleet() {

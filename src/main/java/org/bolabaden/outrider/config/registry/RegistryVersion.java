@@ -19,8 +19,8 @@ public record RegistryVersion(long generation, int services, String version) imp
 
     public RegistryVersion {
         if (generation < 1 || generation > LAST_GENERATION || services < 0 || !version.matches("[0-9a-f]{1,64}")) {
-            throw new IllegalArgumentException("malformed version ID of services.yaml,"
-                    + " expected GENERATION-SERVICES-HASH");
+            throw new IllegalArgumentException(
+                    "malformed version ID of services.yaml," + " expected GENERATION-SERVICES-HASH");
         }
     }
 
@@ -32,8 +32,8 @@ public record RegistryVersion(long generation, int services, String version) imp
     public static RegistryVersion parse(String text) {
         String[] parts = text.split("-", -1);
         if (parts.length != 3) {
-            throw new IllegalArgumentException("malformed version ID of services.yaml,"
-                    + " expected GENERATION-SERVICES-HASH");
+            throw new IllegalArgumentException(
+                    "malformed version ID of services.yaml," + " expected GENERATION-SERVICES-HASH");
         }
         return new RegistryVersion(Long.parseLong(parts[0]), Integer.parseInt(parts[1]), parts[2]);
     }

@@ -22,7 +22,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * for them. Not thread-safe.
  */
 final class BackendsByTraefikNode {
-    private static final ContainerProbeDecision HANGS = new ContainerProbeDecision.Dead(new FailureReason(FailureReason.Kind.RESPONSE_TIMEOUT));
+    private static final ContainerProbeDecision HANGS =
+            new ContainerProbeDecision.Dead(new FailureReason(FailureReason.Kind.RESPONSE_TIMEOUT));
 
     /** For each edge that has failed two greetings in a row, whether it still takes connections. */
     private final Map<Endpoint, Boolean> failing = new HashMap<>();
@@ -93,7 +94,10 @@ final class BackendsByTraefikNode {
      * @param promptTwin tells whether the edge of another copy answers in time
      */
     static ContainerProbeDecision advice(
-            CheckStreak greetings, ContainerProbeDecision ofOwner, TraefikProbeRateLimiter edge, BooleanSupplier promptTwin) {
+            CheckStreak greetings,
+            ContainerProbeDecision ofOwner,
+            TraefikProbeRateLimiter edge,
+            BooleanSupplier promptTwin) {
         if (greetings.passes() || ofOwner instanceof ContainerProbeDecision.Dead) {
             return ofOwner;
         }
@@ -103,6 +107,8 @@ final class BackendsByTraefikNode {
         if (greetings.failures() == 1 || (edge.answersLate() && !promptTwin.getAsBoolean())) {
             return ofOwner;
         }
-        return greetings.everPassed() || edge.speed() != RecentTraefikLatency.PROMPT ? HANGS : ContainerProbeDecision.ASK;
+        return greetings.everPassed() || edge.speed() != RecentTraefikLatency.PROMPT
+                ? HANGS
+                : ContainerProbeDecision.ASK;
     }
 }

@@ -51,8 +51,9 @@ record ContainerFaults(ContainerSymptom symptom, List<Container> running) {
                         + symptom.container().ports().size() + " containers, and not all of them take connections";
             case UNREACHABLE -> traefik + " sends the requests to " + address + ", and that address does not answer";
             case NO_ANSWER -> address + " takes connections, but " + traefik + " gets no HTTP answer from it";
-            case NO_TLS -> traefik + " speaks HTTPS to " + address + ", and returns an error to clients, probably"
-                    + " because the TLS handshake fails";
+            case NO_TLS ->
+                traefik + " speaks HTTPS to " + address + ", and returns an error to clients, probably"
+                        + " because the TLS handshake fails";
         };
     }
 

@@ -95,6 +95,8 @@ final class ContainerProbeDecider {
                 .contains(LocalRouteHealthPublisher.closedEntry(name.route()))) {
             return new ContainerProbeDecision.Dead(new FailureReason(FailureReason.Kind.REFUSED));
         }
-        return name.gone() && healthyByNode.containsKey(name.backend().node()) ? ContainerProbeDecision.GONE : ContainerProbeDecision.ASK;
+        return name.gone() && healthyByNode.containsKey(name.backend().node())
+                ? ContainerProbeDecision.GONE
+                : ContainerProbeDecision.ASK;
     }
 }

@@ -201,8 +201,9 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         if (name == null || before.isEmpty()) {
             return Optional.empty();
         }
-        ContainerProbeDecision advice =
-                gate.closed(backend.id()).<ContainerProbeDecision>map(ContainerProbeDecision.Dead::new).orElseGet(() -> adviser.advice(name));
+        ContainerProbeDecision advice = gate.closed(backend.id())
+                .<ContainerProbeDecision>map(ContainerProbeDecision.Dead::new)
+                .orElseGet(() -> adviser.advice(name));
         // Only a new request shows that a symptom is over.
         boolean asked = doubted || symptoms.containsKey(backend.id());
         Optional<ProbeResult> known =
@@ -213,7 +214,8 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         }
         Duration delay = judged(name, InferredCheckResults.byRoundTrip(known.get(), false));
         Duration resting = backend.check().schedule().interval().multipliedBy(RESTING_INTERVALS);
-        return Optional.of(advice instanceof ContainerProbeDecision.Dead ? delay : edges.onBeat(resting, Instant.now()));
+        return Optional.of(
+                advice instanceof ContainerProbeDecision.Dead ? delay : edges.onBeat(resting, Instant.now()));
     }
 
     @Override
@@ -233,7 +235,8 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         return health.of(id)
                 .map(known -> name == null
                         ? HealthCheckThrottlingPolicy.ofWritten(known.state(), budget.answersLate())
-                        : HealthCheckThrottlingPolicy.ofWatched(known.state(), suspected.contains(id) || (doubted && name.twin())))
+                        : HealthCheckThrottlingPolicy.ofWatched(
+                                known.state(), suspected.contains(id) || (doubted && name.twin())))
                 .orElse(CheckThrottlePolicy.Urgency.FIRST);
     }
 

@@ -52,7 +52,11 @@ final class UnreadyReplicaFilter {
      * @param awaitsAnswer whether only an answer is missing to end its start
      */
     private record Finding(
-            DiscoveredBackend copy, ReplicaUnreadyReason condition, boolean spare, boolean certain, boolean awaitsAnswer) {
+            DiscoveredBackend copy,
+            ReplicaUnreadyReason condition,
+            boolean spare,
+            boolean certain,
+            boolean awaitsAnswer) {
 
         Finding withSpare() {
             return new Finding(copy, condition, true, certain, awaitsAnswer);

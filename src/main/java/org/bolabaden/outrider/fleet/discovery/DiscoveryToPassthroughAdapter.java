@@ -22,12 +22,12 @@ import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettin
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalOnlyRules;
-import org.bolabaden.outrider.fleet.discovery.localroutes.NodePublicEntryPoints;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalPassthroughSharingPolicy;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniFailoverRelayPlanner;
+import org.bolabaden.outrider.fleet.discovery.localroutes.NodePublicEntryPoints;
 import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughPeers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniFailoverRelayPlanner;
 import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
 import org.bolabaden.outrider.fleet.discovery.services.TcpRouterHosts;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;

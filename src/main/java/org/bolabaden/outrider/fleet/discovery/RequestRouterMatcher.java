@@ -81,9 +81,10 @@ record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, R
                                 .anyMatch(own -> own.key().equals(label.key())))
                 .<RequestDestination>map(route -> new OfService(route.name()))
                 .findFirst()
-                .orElseGet(() ->
-                        yours(label.router(), Rule.asWritten(label.rule()), "which serves only clients that connect"
-                                + " to this node"));
+                .orElseGet(() -> yours(
+                        label.router(),
+                        Rule.asWritten(label.rule()),
+                        "which serves only clients that connect" + " to this node"));
     }
 
     private Stream<Candidate> ofOtherNodes(EntryPointScheme scheme) {

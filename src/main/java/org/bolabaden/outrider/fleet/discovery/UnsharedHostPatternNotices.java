@@ -38,8 +38,8 @@ record UnsharedHostPatternNotices(Map<NodeName, NodeRouteAdvertisement> offers, 
                 Condition.WELL,
                 pattern + " is served only by " + nodes,
                 "",
-                "other nodes serve a host pattern only if services.yaml names"
-                        + " it: " + HostPatternSharingReport.entry(pattern),
+                "other nodes serve a host pattern only if services.yaml names" + " it: "
+                        + HostPatternSharingReport.entry(pattern),
                 "Add that line once all nodes run 0.5.0 or later; to see which routers it would share, run"
                         + " 'outrider discovered' on a node that serves the pattern. If a"
                         + " container is meant for its node alone, give it the label outrider.copies=this-node-only.",

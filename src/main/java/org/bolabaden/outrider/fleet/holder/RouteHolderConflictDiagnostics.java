@@ -30,7 +30,8 @@ record RouteHolderConflictDiagnostics(RouteHolderElection decision, RouteHolderR
         }
         if (decision.ledger().hasNote(ElectionCandidateNote.Kind.SERVED_TOO, holder.place(), one)) {
             return Optional.of(twoCopies(
-                    one, "received traffic before its node learned of the active copy, " + holder.id()
+                    one,
+                    "received traffic before its node learned of the active copy, " + holder.id()
                             + ", and is denied traffic now"));
         }
         if (!holder.place().isByOwnLabel() && one.node().equals(holder.node())) {

@@ -74,7 +74,10 @@ public record RouteHolderElection(
         RouteHolderElection decided =
                 new RouteHolderElection(heard.with(all, heard.notes()), fleet, contenders, checked);
         return new RouteHolderElection(
-                heard.with(all, new ElectionCandidateNoteUpdater(before.ledger(), decided).all()), fleet, contenders, checked);
+                heard.with(all, new ElectionCandidateNoteUpdater(before.ledger(), decided).all()),
+                fleet,
+                contenders,
+                checked);
     }
 
     ActiveCopyElection turns() {

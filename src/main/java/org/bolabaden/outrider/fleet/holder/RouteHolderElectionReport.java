@@ -35,8 +35,8 @@ public record RouteHolderElectionReport(
 
     Stream<ElectionCandidateNote> notesAmong(Map<NodeName, String> nodes) {
         return notes.stream()
-                .map(note ->
-                        new ElectionCandidateNote(note.kind(), note.place(), note.id().renamed(namesAmong(nodes))));
+                .map(note -> new ElectionCandidateNote(
+                        note.kind(), note.place(), note.id().renamed(namesAmong(nodes))));
     }
 
     /** A renamed node is known by its address, and the nodes learn its name one by one. */

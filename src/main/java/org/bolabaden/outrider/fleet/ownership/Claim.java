@@ -104,7 +104,10 @@ public record Claim(
      * @param named its guards other than address lists; empty too if its node's release does not name them
      */
     public record Guard(
-            List<String> allowed, InterceptingMiddlewareKind middleware, boolean byAddress, List<AccessMiddleware> named) {
+            List<String> allowed,
+            InterceptingMiddlewareKind middleware,
+            boolean byAddress,
+            List<AccessMiddleware> named) {
         public static final Guard NONE = new Guard(List.of(), InterceptingMiddlewareKind.NONE, false);
 
         /** The address list or the client certificates of a passed name. Only the rules for passed names compare them. */

@@ -68,7 +68,9 @@ public record HostNameOwnershipRules(Registry files, DeadAndRenamedNodes nodes) 
         String host = claim.host().text();
         if (!isLeftToLabels(host)) {
             return Optional.of(RejectedHostNameClaim.of(
-                    claim, Kind.WRITTEN, "services.yaml does not allow container labels to define " + host
+                    claim,
+                    Kind.WRITTEN,
+                    "services.yaml does not allow container labels to define " + host
                             + ": the name is already under http:, or discovery.names excludes it"));
         }
         NodeName node = nodes.present(claim.node());

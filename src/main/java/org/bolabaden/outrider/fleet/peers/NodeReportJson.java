@@ -243,9 +243,8 @@ public record NodeReportJson(
             }
             for (String list : BOUNDED) {
                 if (root.at(list).size() > MAX) {
-                    throw new IllegalArgumentException(
-                            "a list in the peer's report has " + root.at(list).size()
-                                    + " entries, more than Outrider accepts");
+                    throw new IllegalArgumentException("a list in the peer's report has "
+                            + root.at(list).size() + " entries, more than Outrider accepts");
                 }
             }
             return JsonRecordCodec.read(root, NodeReportJson.class);

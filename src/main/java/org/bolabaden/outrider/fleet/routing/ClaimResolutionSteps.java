@@ -9,8 +9,8 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.LocalAdvertisedRoutes;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryToPassthroughAdapter;
+import org.bolabaden.outrider.fleet.discovery.LocalAdvertisedRoutes;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAddressTransitions;
@@ -127,7 +127,8 @@ record ClaimResolutionSteps(
                     return PassthroughRouting.decide(
                             names,
                             ranked,
-                            DiscoveryToPassthroughAdapter.fleet(all, choices, outages).closedTo(former),
+                            DiscoveryToPassthroughAdapter.fleet(all, choices, outages)
+                                    .closedTo(former),
                             facts.passing(),
                             facts.now());
                 });

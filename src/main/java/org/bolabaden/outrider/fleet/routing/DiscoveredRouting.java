@@ -128,7 +128,8 @@ public final class DiscoveredRouting {
         return Stream.of(
                         labelled.contests().causes(now).stream(),
                         state.causes(now),
-                        new UnclosableSessionDiagnostics(state.running(), passed, memory.holders.holdings()).causes(now),
+                        new UnclosableSessionDiagnostics(state.running(), passed, memory.holders.holdings())
+                                .causes(now),
                         memory.holders.findings().flatMap(holders -> holders.causes(now)),
                         memory.gone.names().stream().flatMap(gone -> gone.causes(now)),
                         memory.pools.note(served, now).stream(),

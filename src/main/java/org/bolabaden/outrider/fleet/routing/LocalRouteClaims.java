@@ -31,7 +31,8 @@ record LocalRouteClaims(
         List<PublishedPortService> containers,
         Optional<Instant> begun) {
 
-    static LocalRouteClaims restored(FleetAdvertisedRoutes saved, NodeName self, NodeForwardingSecret mark, Instant now) {
+    static LocalRouteClaims restored(
+            FleetAdvertisedRoutes saved, NodeName self, NodeForwardingSecret mark, Instant now) {
         Optional<NodeRouteAdvertisement> own =
                 Optional.ofNullable(saved.routes().get(self));
         PassthroughAdvertisement passed =

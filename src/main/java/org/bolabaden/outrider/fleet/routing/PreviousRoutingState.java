@@ -62,7 +62,8 @@ public final class PreviousRoutingState {
      *
      * @param mark becomes the mark of this node's requests, unless one was saved
      */
-    public static PreviousRoutingState of(SavedRouting saved, Configuration files, NodeForwardingSecret mark, Instant now) {
+    public static PreviousRoutingState of(
+            SavedRouting saved, Configuration files, NodeForwardingSecret mark, Instant now) {
         ConfiguredNodes members = ConfiguredNodes.of(files);
         FleetAdvertisedRoutes offers = new FleetAdvertisedRoutes(
                 saved.routesFor(members.self()), saved.containers().services(), members.nodes(), Map.of(), Set.of());

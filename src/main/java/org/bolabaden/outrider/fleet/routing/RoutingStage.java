@@ -38,12 +38,12 @@ import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
-import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
+import org.bolabaden.outrider.support.observe.TimerCoalescer;
 
 /**
  * Keeps the running configuration. Its one thread collects the {@link FleetRoutingInput}, has {@link FleetRouting} decide, and hands the

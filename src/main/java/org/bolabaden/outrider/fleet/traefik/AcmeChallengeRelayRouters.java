@@ -43,8 +43,10 @@ public record AcmeChallengeRelayRouters(List<String> entryPoints, Endpoint relay
     @Override
     public String text() {
         String header = oldRules ? "Headers" : "Header";
-        String ofNode =
-                marked ? " && " + header + "Regexp(`" + NodeForwardingHeaders.MARK + "`, `^" + NodeForwardingHeaders.MARK_PREFIX + "`)" : "";
+        String ofNode = marked
+                ? " && " + header + "Regexp(`" + NodeForwardingHeaders.MARK + "`, `^"
+                        + NodeForwardingHeaders.MARK_PREFIX + "`)"
+                : "";
         String path = "PathPrefix(`" + PATH + "`) && ";
         String ofVisitor = path + "!(" + header + "Regexp(`" + HEADER + "`, `.`)" + ofNode + ")";
         String ofOutrider = path + header + "(`" + HEADER + "`, `" + OF_TRAEFIK + "`)" + ofNode;
@@ -52,7 +54,8 @@ public record AcmeChallengeRelayRouters(List<String> entryPoints, Endpoint relay
                 "servers", List.of(Map.of("url", "http://" + relay)),
                 "healthCheck", Map.of("path", PING, "interval", "3s", "timeout", "2s"));
         return new RouterYamlBuilder("challenges of HTTP-01 are answered for all nodes.")
-                .add(OutriderOwnedRouter.http(":acme", ofVisitor, PRIORITY, ":acme").at(entryPoints))
+                .add(OutriderOwnedRouter.http(":acme", ofVisitor, PRIORITY, ":acme")
+                        .at(entryPoints))
                 .add(OutriderOwnedRouter.http(":acme:here", ofOutrider, PRIORITY, OWN_HANDLER)
                         .at(entryPoints))
                 .define(

@@ -118,11 +118,12 @@ final class ApiEntryPointSelector {
 
     /** Keeps only entry points that this configuration has, and at which a TLS router does no harm. */
     void confine(NodeSettings.Traefik settings, TraefikConfig running) {
-        Predicate<String> harmless =
-                name -> running.entryPoints().containsKey(name) && !EntryPointsForTlsRouters.passesAtOnce(running, name);
+        Predicate<String> harmless = name ->
+                running.entryPoints().containsKey(name) && !EntryPointsForTlsRouters.passesAtOnce(running, name);
         List<String> tried = needsDefaults() ? List.of() : names(settings);
-        List<String> forVisitors =
-                EntryPointsForTlsRouters.forHttps(running).isPresent() ? EntryPointsForTlsRouters.forVisitors(running) : List.of();
+        List<String> forVisitors = EntryPointsForTlsRouters.forHttps(running).isPresent()
+                ? EntryPointsForTlsRouters.forVisitors(running)
+                : List.of();
         List<String> all = running.entryPoints().values().stream()
                 .filter(entryPoint -> !entryPoint.udp())
                 .map(entryPoint -> entryPoint.name())

@@ -71,7 +71,9 @@ record ApiRouterFile(
                         ":api:password",
                         Map.of("basicAuth", Map.of("users", List.of(key.htpasswd()))));
         Stream.concat(
-                        atDefaults ? routers(":api", key, OutriderOwnedRouter.Route::atDefaultEntryPoints) : Stream.empty(),
+                        atDefaults
+                                ? routers(":api", key, OutriderOwnedRouter.Route::atDefaultEntryPoints)
+                                : Stream.empty(),
                         entryPoints.isEmpty()
                                 ? Stream.empty()
                                 : routers(":api:named", key, route -> route.at(entryPoints)))

@@ -79,7 +79,9 @@ public record NodeConnectivityTestRouters(List<String> entryPoints, List<String>
 
     private static void add(
             RouterYamlBuilder file, String name, String rule, List<String> entryPoints, List<?> servers) {
-        file.add(OutriderOwnedRouter.tcp(name, rule, PRIORITY, name).at(entryPoints).passingTlsThrough())
+        file.add(OutriderOwnedRouter.tcp(name, rule, PRIORITY, name)
+                        .at(entryPoints)
+                        .passingTlsThrough())
                 .define(ConfigElementKind.TCP_SERVICE, name, Map.of("loadBalancer", Map.of("servers", servers)));
     }
 }

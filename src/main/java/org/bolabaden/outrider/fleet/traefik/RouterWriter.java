@@ -11,14 +11,13 @@ public interface RouterWriter {
     RouterWriter NONE = new RouterWriter() {
         @Override
         public void keep(List<Path> rendered, OutriderOwnedRouters routers) throws IOException {
-            throw new IOException("only the running sidecar, not a CLI command,"
-                    + " writes " + routers.file().fileName());
+            throw new IOException("only the running sidecar, not a CLI command," + " writes "
+                    + routers.file().fileName());
         }
 
         @Override
         public void remove(List<Path> rendered, OutriderOwnedRouterFile file) throws IOException {
-            throw new IOException("only the running sidecar, not a CLI command,"
-                    + " removes " + file.fileName());
+            throw new IOException("only the running sidecar, not a CLI command," + " removes " + file.fileName());
         }
     };
 

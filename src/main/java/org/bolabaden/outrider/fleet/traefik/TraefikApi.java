@@ -117,7 +117,8 @@ public final class TraefikApi {
      */
     public JsonNode overview() throws IOException {
         Overview last = overview;
-        TraefikHttpClient.Answer answer = fetch("overview", last == null ? TraefikHttpClient.Answer.NONE : last.answer());
+        TraefikHttpClient.Answer answer =
+                fetch("overview", last == null ? TraefikHttpClient.Answer.NONE : last.answer());
         Overview now =
                 last != null && last.answer().equals(answer) ? last : new Overview(answer, json("overview", answer));
         overview = now;
@@ -174,12 +175,14 @@ public final class TraefikApi {
     }
 
     /** Returns the pages of a list that was read before. An unchanged page takes no new memory. */
-    List<TraefikHttpClient.Answer> pages(String path, String search, List<TraefikHttpClient.Answer> last) throws IOException {
+    List<TraefikHttpClient.Answer> pages(String path, String search, List<TraefikHttpClient.Answer> last)
+            throws IOException {
         List<TraefikHttpClient.Answer> all = new ArrayList<>();
         String filter = search.isEmpty() ? "" : "&search=" + URLEncoder.encode(search, StandardCharsets.UTF_8);
         int page = 1;
         while (all.size() < MAX_PAGES) {
-            TraefikHttpClient.Answer known = all.size() < last.size() ? last.get(all.size()) : TraefikHttpClient.Answer.NONE;
+            TraefikHttpClient.Answer known =
+                    all.size() < last.size() ? last.get(all.size()) : TraefikHttpClient.Answer.NONE;
             all.add(fetch(path + "?per_page=" + PER_PAGE + "&page=" + page + filter, known));
             int next = all.getLast()
                     .nextPage()

@@ -166,7 +166,8 @@ final class TraefikApiLocator {
             return read;
         } catch (IOException failed) {
             api.disconnect();
-            // Forget a failed connection through Outrider's own router. TraefikApiRouterClient then searches for a new one,
+            // Forget a failed connection through Outrider's own router. TraefikApiRouterClient then searches for a new
+            // one,
             // and
             // pauses after a refusal.
             answering = answering.filter(last -> !last.isOwnRouter());

@@ -166,6 +166,8 @@ final class TraefikApiRouterClient {
     }
 
     private static Optional<Integer> status(IOException failure) {
-        return failure instanceof TraefikHttpClient.StatusException answer ? Optional.of(answer.status()) : Optional.empty();
+        return failure instanceof TraefikHttpClient.StatusException answer
+                ? Optional.of(answer.status())
+                : Optional.empty();
     }
 }

@@ -272,7 +272,8 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
         try {
             return from.isPresent()
                     && UnfinishedRequests.areNone(
-                            TraefikHttpClient.metrics(from.get(), UnfinishedRequests.METRICS, TraefikHttpClient.Answer.NONE)
+                            TraefikHttpClient.metrics(
+                                            from.get(), UnfinishedRequests.METRICS, TraefikHttpClient.Answer.NONE)
                                     .text(),
                             traefikServices);
         } catch (IOException silent) {

@@ -40,8 +40,10 @@ public final class SentinelMetrics {
 
     public void register(DynamicSeriesMeters meters) {
         meters.gauges("outrider.sentinel.up", "1 while the sentinel is subscribed to and answers.", this::reached);
-        meters.gauges("outrider.sentinel.primary", "1 for the address that Outrider"
-                + " uses as the Redis primary.", this::offered);
+        meters.gauges(
+                "outrider.sentinel.primary",
+                "1 for the address that Outrider" + " uses as the Redis primary.",
+                this::offered);
         meters.counters("outrider.sentinel.switches", "Changes of the Redis primary, by result.", this::switched);
     }
 

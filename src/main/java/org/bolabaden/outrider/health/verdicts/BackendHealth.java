@@ -174,7 +174,11 @@ public record BackendHealth(
     /** A backend of which nothing is known: no traffic before its first passed check. */
     public static BackendHealth unverified(Instant now) {
         return begun(
-                new State.Unverified(), now, "no check has finished yet", Optional.empty(), HealthVerdictReason.FIRST_CHECK);
+                new State.Unverified(),
+                now,
+                "no check has finished yet",
+                Optional.empty(),
+                HealthVerdictReason.FIRST_CHECK);
     }
 
     /**
@@ -299,7 +303,8 @@ public record BackendHealth(
 
     private BackendHealth moved(
             State next, Optional<TimeoutStreak> streak, ProbeResult result, Instant now, Rules rules) {
-        HealthCheckLatency measured = next.status() == BackendVerdict.Status.DOWN ? HealthCheckLatency.UNKNOWN : latency.after(result);
+        HealthCheckLatency measured =
+                next.status() == BackendVerdict.Status.DOWN ? HealthCheckLatency.UNKNOWN : latency.after(result);
         FlapPenalty flapped = flap.after(flapStep(next, result, now), now, rules.flap());
         BackendVerdict judged = new BackendVerdictRules(this, next, flapped, result, rules).at(now);
         judged = judged.at(address(result, judged));

@@ -72,7 +72,8 @@ record BackendVerdictRules(
             if (status == Status.ABSENT && !absence().equals(was.reason())) {
                 return verdict(status, now, absence(), HealthVerdictReason.ABSENT, 1);
             }
-            if (result.passed() && (was.rule() == HealthVerdictReason.BUSY || was.rule() == HealthVerdictReason.NEEDED)) {
+            if (result.passed()
+                    && (was.rule() == HealthVerdictReason.BUSY || was.rule() == HealthVerdictReason.NEEDED)) {
                 return verdict(status, now, "its checks pass in time again", HealthVerdictReason.RISE, 1);
             }
             return was.adopted() && result.passed() ? confirmed(was, now) : was;
@@ -100,7 +101,8 @@ record BackendVerdictRules(
         String served = was.rule() == HealthVerdictReason.NEVER_PASSED
                 ? "it was kept in service despite failing" + " checks"
                 : was.reason();
-        return verdict(was.status(), now, served + ", and a check has passed since", HealthVerdictReason.FIRST_CHECK, 1);
+        return verdict(
+                was.status(), now, served + ", and a check has passed since", HealthVerdictReason.FIRST_CHECK, 1);
     }
 
     private BackendVerdict unpassed(Instant now) {
@@ -123,7 +125,11 @@ record BackendVerdictRules(
                     .map(since -> ", after " + seconds(Duration.between(since, now)))
                     .orElse("");
             return verdict(
-                    Status.UP, now, "it has stopped flapping and returns to service" + after, HealthVerdictReason.FLAP, 0);
+                    Status.UP,
+                    now,
+                    "it has stopped flapping and returns to service" + after,
+                    HealthVerdictReason.FLAP,
+                    0);
         }
         int rise = rules.thresholds().rise();
         return verdict(Status.UP, now, rise + " checks in a row passed", HealthVerdictReason.RISE, rise);
@@ -149,7 +155,8 @@ record BackendVerdictRules(
             reason += "; it is flapping (" + penalty(now) + "), so that it stays out even when its checks pass";
         }
         boolean doubtful = before.served() && !rules.credit().proven();
-        return verdict(Status.DOWN, now, reason, doubtful ? HealthVerdictReason.NEVER_PASSED : HealthVerdictReason.FALL, fall);
+        return verdict(
+                Status.DOWN, now, reason, doubtful ? HealthVerdictReason.NEVER_PASSED : HealthVerdictReason.FALL, fall);
     }
 
     private BackendVerdict suspicion(Instant now) {

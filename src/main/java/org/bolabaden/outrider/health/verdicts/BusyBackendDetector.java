@@ -163,7 +163,11 @@ final class BusyBackendDetector {
         return excuse(backend, !spared && peers.contains(Pace.SLOW), earlier.first(), now)
                 .filter(_ -> serves && isLate(result))
                 .map(why -> before.serving(
-                        new State.Busy(false), result, now, HealthVerdictReason.BUSY, "busy: its checks time out, " + why))
+                        new State.Busy(false),
+                        result,
+                        now,
+                        HealthVerdictReason.BUSY,
+                        "busy: its checks time out, " + why))
                 .orElse(judged);
     }
 

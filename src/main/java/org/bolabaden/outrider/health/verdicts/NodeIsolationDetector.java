@@ -115,9 +115,9 @@ final class NodeIsolationDetector {
                     + " otherwise. Set"
                     + " health_checks.isolation.witnesses to detect a network partition";
         }
-        String asked =
-                witnesses.isEmpty() ? "and there are no further hosts to probe (health_checks.isolation.witnesses)"
-                        : "nor any witness (" + list(witnesses) + ")";
+        String asked = witnesses.isEmpty()
+                ? "and there are no further hosts to probe (health_checks.isolation.witnesses)"
+                : "nor any witness (" + list(witnesses) + ")";
         return "no other host answers (" + list(hosts) + "), " + asked
                 + ": this node seems to be isolated; all remote backends keep their state";
     }

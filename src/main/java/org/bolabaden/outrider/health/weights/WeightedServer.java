@@ -163,8 +163,8 @@ final class WeightedServer {
     private String why(LatencyAndErrorCost cost, Optional<String> suspicion) {
         if (cost.isMostlyFailures()) {
             return suspicion
-                    .map(evidence -> "on trial with a reduced weight,"
-                            + " and may be ejected as an outlier, because " + evidence)
+                    .map(evidence -> "on trial with a reduced weight," + " and may be ejected as an outlier, because "
+                            + evidence)
                     .orElseGet(() -> failuresBeside(cost.peers()));
         }
         return slow && cost.deserved() < 1

@@ -91,7 +91,7 @@ public class CertificatesResource {
         if (imported.isPresent()) {
             return "the certificate for " + imported.get().names() + " was "
                     + imported.get().origin() + ": renew it on that node,"
-                            + " with the program that fills certificates.import_dir";
+                    + " with the program that fills certificates.import_dir";
         }
         if (stages.settings().certificates().flatMap(CertificateSettings::email).isEmpty()) {
             return "this node requests no certificates: set certificates.email in watcher.yaml";

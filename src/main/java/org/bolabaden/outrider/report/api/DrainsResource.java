@@ -84,8 +84,10 @@ public class DrainsResource {
             content = @Content(schema = @Schema(implementation = DrainsJson.Drain.class)))
     @APIResponse(responseCode = "400", description = "A value is wrong, or the target is ambiguous")
     @APIResponse(responseCode = "404", description = "No such node, service or backend")
-    @APIResponse(responseCode = "409", description = "Refused, because the target includes"
-            + " the last healthy backend of a service, or a primary")
+    @APIResponse(
+            responseCode = "409",
+            description =
+                    "Refused, because the target includes" + " the last healthy backend of a service, or a primary")
     public DrainsJson.Drain drain(
             @Context HttpServerRequest request,
             @Parameter(description = TARGET) @PathParam("target") String target,

@@ -42,7 +42,10 @@ public class EventsResource {
     @APIResponse(
             responseCode = "200",
             description = "The events",
-            content = @Content(mediaType = MediaType.APPLICATION_JSON, schema = @Schema(ref = OpenApiDefaultsFilter.EVENTS)))
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_JSON,
+                            schema = @Schema(ref = OpenApiDefaultsFilter.EVENTS)))
     @APIResponse(responseCode = "400", description = "The limit is out of range")
     public String recent(@QueryParam("limit") @DefaultValue("200") int limit) {
         if (limit < 1 || limit > EventLog.REMEMBERED) {

@@ -101,8 +101,8 @@ public class HistoryResource {
                     stages.history().observations(since.map(Instant::parse).orElse(Instant.EPOCH)),
                     checked(limit));
         } catch (DateTimeException malformed) {
-            throw new BadRequestException("the parameter 'since' is not a time,"
-                    + " expected one such as 2026-11-28T10:00:00Z");
+            throw new BadRequestException(
+                    "the parameter 'since' is not a time," + " expected one such as 2026-11-28T10:00:00Z");
         }
     }
 

@@ -16,9 +16,9 @@ import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson;
 import org.bolabaden.outrider.report.api.json.DnsJson;
 import org.bolabaden.outrider.report.api.json.NameJson;
-import org.bolabaden.outrider.report.api.json.StatusPageJson;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
 import org.bolabaden.outrider.report.api.json.StatusJson;
+import org.bolabaden.outrider.report.api.json.StatusPageJson;
 import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -125,7 +125,8 @@ public class StatusResource {
     @GET
     @Path("/page")
     @Gzipped
-    public StatusPageJson.Page page(@QueryParam("service") Set<String> services, @QueryParam("latency") boolean latency) {
+    public StatusPageJson.Page page(
+            @QueryParam("service") Set<String> services, @QueryParam("latency") boolean latency) {
         return StatusPageJson.page(stages, services, latency);
     }
 }

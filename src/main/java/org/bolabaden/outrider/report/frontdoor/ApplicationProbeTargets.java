@@ -14,7 +14,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
  */
 record ApplicationProbeTargets(
         String name, List<SiteProbe> containers, List<Endpoint> logins, Optional<SiteProbe> frontPage) {
-    static final ApplicationProbeTargets UNKNOWN = new ApplicationProbeTargets("", List.of(), List.of(), Optional.empty());
+    static final ApplicationProbeTargets UNKNOWN =
+            new ApplicationProbeTargets("", List.of(), List.of(), Optional.empty());
 
     ApplicationProbeTargets with(List<SiteProbe> others) {
         return new ApplicationProbeTargets(name, others, logins, frontPage);

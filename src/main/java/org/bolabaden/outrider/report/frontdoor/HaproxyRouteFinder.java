@@ -117,8 +117,8 @@ record HaproxyRouteFinder(NodeSettings settings, BackendEntryPointReporter.Readi
         }
         int port = visited.service().port().orElse(0);
         return haproxy.leadingTo(backend).stream()
-                .max(Comparator.comparing(
-                                (BackendEntryPointReporter.Bind bind) -> bind.address().port() == port)
+                .max(Comparator.comparing((BackendEntryPointReporter.Bind bind) ->
+                                bind.address().port() == port)
                         .thenComparing(bind -> bind.tls() != host.isEmpty()))
                 .map(bind -> asking(
                         visited,

@@ -121,8 +121,8 @@ public final class ProxyCertificateInventory {
         found = new Found(view, lasting(view.missing()));
         faults.set(ProxyCertificateFaults.of(view, found.missing()));
         doubtful = targets.stream().filter(target -> view.doubts(target.host())).toList();
-        boolean heard =
-                !held.isEmpty() || peers.stream().noneMatch(peer -> peer.contact() == PeerCertificateStatus.Contact.UNKNOWN);
+        boolean heard = !held.isEmpty()
+                || peers.stream().noneMatch(peer -> peer.contact() == PeerCertificateStatus.Contact.UNKNOWN);
         boolean asked = answers.size() == targets.size() || view.isProxyDown();
         if (heard && asked && found.missing().size() == graceEnds.size()) {
             decided = true;

@@ -30,7 +30,9 @@ final class ProxyRoutes {
      * @param haproxy empty if HAProxy's socket does not answer, or takes no commands
      */
     static List<ProxyRoute> of(
-            PlanToApply update, Optional<TraefikRouteFinder> traefik, Optional<BackendEntryPointReporter.Reading> haproxy) {
+            PlanToApply update,
+            Optional<TraefikRouteFinder> traefik,
+            Optional<BackendEntryPointReporter.Reading> haproxy) {
         NodeSettings settings = update.running().settings();
         Plan plan = update.plan();
         Map<String, List<Service>> byHost = ServiceHostNameIndex.of(DesiredServicesView.of(plan));

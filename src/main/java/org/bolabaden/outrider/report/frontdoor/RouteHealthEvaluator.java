@@ -42,7 +42,8 @@ record RouteHealthEvaluator(
     record Exchange(SiteProbe visit, SiteProbeResult answer) {}
 
     /** Adds what the visitors get to what the requests show. */
-    RouteHealthObservation withVisitors(RouteHealthObservation asked, Optional<SiteWideErrorRate> errors, boolean requestFails) {
+    RouteHealthObservation withVisitors(
+            RouteHealthObservation asked, Optional<SiteWideErrorRate> errors, boolean requestFails) {
         if (asked.result() == Result.FAILED) {
             return errors.isPresent() || visitors.keepFailing(SOME, now) || shown.metByVisitors() ? asked.met() : asked;
         }

@@ -23,7 +23,9 @@ final class SiteProbeAdvice {
     static RouteHealthObservation ofLostVisitors(ProxyRoute way) {
         return way.known()
                 .with(
-                        way.isPort() ? RouteHealthObservation.Result.PARTLY_FAILED : RouteHealthObservation.Result.FAILED,
+                        way.isPort()
+                                ? RouteHealthObservation.Result.PARTLY_FAILED
+                                : RouteHealthObservation.Result.FAILED,
                         RequestPathStep.CONTAINER,
                         way.isPort()
                                 ? "the server takes connections, but clients keep sending data and get none back"

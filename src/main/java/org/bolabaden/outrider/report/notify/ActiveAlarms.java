@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.report.verdict.StartupAndMaintenanceDiagnostics;
 import org.bolabaden.outrider.report.verdict.RedeployAlertGrace;
+import org.bolabaden.outrider.report.verdict.StartupAndMaintenanceDiagnostics;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -51,7 +51,8 @@ public final class ActiveAlarms {
         this.crashed = crashed;
         this.blind = verdict.causes().stream()
                 .anyMatch(cause -> cause.kind() == CauseKind.ISOLATION
-                        || (StartupAndMaintenanceDiagnostics.includes(cause) && cause.condition() == Condition.UNKNOWN));
+                        || (StartupAndMaintenanceDiagnostics.includes(cause)
+                                && cause.condition() == Condition.UNKNOWN));
         List<Cause> bad = verdict.causes().stream()
                 .filter(cause -> cause.condition().isBad())
                 .toList();

@@ -17,7 +17,10 @@ record DebouncedAlarm(Alarm alarm, Instant since, Optional<Instant> firstCrash, 
     static DebouncedAlarm begin(Alarm alarm, AlertDelay delay, Instant now) {
         boolean probed = delay.isSet() && alarm.cause().kind() == CauseKind.VISIT;
         return new DebouncedAlarm(
-                alarm, probed ? now.minus(RouteHealthObservation.CONFIRMATION) : now, Optional.empty(), Optional.empty());
+                alarm,
+                probed ? now.minus(RouteHealthObservation.CONFIRMATION) : now,
+                Optional.empty(),
+                Optional.empty());
     }
 
     DebouncedAlarm present(Alarm latest, boolean crashed, Instant now) {

@@ -83,8 +83,8 @@ final class RequestPathFaultCollector {
         return Stream.of(
                         here(stages.frontDoor().lookups().faults().stream()),
                         here(ofOrders()),
-                        reported(kind ->
-                                !kind.equals(LocalContainerFaults.UNHEALTHY) && !kind.equals(RouteHealthObservation.KIND)),
+                        reported(kind -> !kind.equals(LocalContainerFaults.UNHEALTHY)
+                                && !kind.equals(RouteHealthObservation.KIND)),
                         peers().flatMap(this::ofPeer))
                 .flatMap(Function.identity())
                 .toList();

@@ -86,7 +86,8 @@ public final class TraefikDrainProgress {
                 .service(id.service())
                 .filter(service -> isClosed(stages, service))
                 .flatMap(service -> poller.running()
-                        .map(traefik -> new WebSocketAndGrpcCounter(traefik, stages.traefikMetrics()).among(own, service)))
+                        .map(traefik ->
+                                new WebSocketAndGrpcCounter(traefik, stages.traefikMetrics()).among(own, service)))
                 .orElse(0L);
     }
 

@@ -120,6 +120,7 @@ public final class RequestCounter implements MetricsWriter.Source {
                 .flatMap(service -> service.backends().stream())
                 .filter(backend -> !backend.local())
                 .flatMap(backend -> inputs.lastCheck().apply(backend.id()).stream())
-                .noneMatch(result -> result.passed() || (result.status() != 0 && result.status() != NodeForwardingHeaders.ABSENT));
+                .noneMatch(result ->
+                        result.passed() || (result.status() != 0 && result.status() != NodeForwardingHeaders.ABSENT));
     }
 }

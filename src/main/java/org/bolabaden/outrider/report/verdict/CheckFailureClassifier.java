@@ -26,11 +26,14 @@ public final class CheckFailureClassifier {
             return Optional.of(InfrastructureCheckFailure.UNREADABLE_FILE);
         }
         if (why.kind().equals(FailureReason.Kind.DNS)) {
-            return node && !why.isForbidden() ? Optional.of(InfrastructureCheckFailure.UNRESOLVED_NAME) : Optional.empty();
+            return node && !why.isForbidden()
+                    ? Optional.of(InfrastructureCheckFailure.UNRESOLVED_NAME)
+                    : Optional.empty();
         }
         return switch (why.kind().equals(FailureReason.Kind.TLS) ? why.detail() : "") {
             case "untrusted" -> Optional.of(InfrastructureCheckFailure.UNTRUSTED_CERTIFICATE);
-            case "expired", "expires_soon", "not_yet_valid" -> Optional.of(InfrastructureCheckFailure.OUTDATED_CERTIFICATE);
+            case "expired", "expires_soon", "not_yet_valid" ->
+                Optional.of(InfrastructureCheckFailure.OUTDATED_CERTIFICATE);
             case "name_mismatch" -> Optional.of(InfrastructureCheckFailure.OTHER_NAME_IN_CERTIFICATE);
             default -> Optional.empty();
         };

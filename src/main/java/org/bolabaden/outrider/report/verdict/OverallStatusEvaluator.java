@@ -84,7 +84,8 @@ final class OverallStatusEvaluator {
         List<Cause> all = Stream.concat(
                         Stream.concat(
                                         causes.stream(),
-                                        StartupAndMaintenanceDiagnostics.ofServices(facts, words, conditions, causes).stream())
+                                        StartupAndMaintenanceDiagnostics.ofServices(facts, words, conditions, causes)
+                                                .stream())
                                 .sorted(WORST_FIRST),
                         unverified.notes(name -> conditions.get(name) != Condition.TROUBLE, facts.now()).stream())
                 .toList();
@@ -158,7 +159,8 @@ final class OverallStatusEvaluator {
 
     /** Adds what lies on the way to an outage that no finder explains. */
     private Cause withItsWay(Cause cause) {
-        RouteHealthObservation way = cause.kind() == CauseKind.SERVICE ? names.evidence().get(cause.subject()) : null;
+        RouteHealthObservation way =
+                cause.kind() == CauseKind.SERVICE ? names.evidence().get(cause.subject()) : null;
         if (way == null
                 || way.passes().isEmpty()
                 || facts.names().stream().anyMatch(fault -> fault.services().contains(cause.subject()))) {

@@ -67,7 +67,9 @@ final class RequestPathDiagnostics {
         return switch (name.fault().step()) {
             case DNS, ROUTER -> false;
             case CERTIFICATE ->
-                backend.fault().filter(InfrastructureCheckFailure::isOfCertificate).isPresent();
+                backend.fault()
+                        .filter(InfrastructureCheckFailure::isOfCertificate)
+                        .isPresent();
             case HOP, CONTAINER -> name.node().equals(backend.node());
             case OWNER_ROUTER ->
                 name.node().equals(backend.node()) && name.fault().outage();

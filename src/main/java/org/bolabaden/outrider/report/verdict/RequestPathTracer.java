@@ -141,8 +141,10 @@ public final class RequestPathTracer {
 
     private StepResult withoutFault(RequestPathStep step) {
         if (destination.isEmpty() && faults.isEmpty()) {
-            return StepResult.unknown(step, "the host name is local only (not shared with other nodes),"
-                    + " so Outrider runs no health checks for it");
+            return StepResult.unknown(
+                    step,
+                    "the host name is local only (not shared with other nodes),"
+                            + " so Outrider runs no health checks for it");
         }
         if (destination.isEmpty()) {
             return StepResult.unknown(

@@ -55,8 +55,8 @@ record ServiceStateAssembler(NodeState state) {
                 one.servers().stream()
                         .filter(server -> isExpected(server.backend())
                                 || (deadProxy.isPresent() ? server.serving() : served.serving(server)))
-                        .map(server ->
-                                backend(server, deadProxy.isPresent() ? BackendsReceivingTraffic.Served.AS_PLANNED : served))
+                        .map(server -> backend(
+                                server, deadProxy.isPresent() ? BackendsReceivingTraffic.Served.AS_PLANNED : served))
                         .toList(),
                 service.dependsOn().stream().map(ServiceName::value).toList(),
                 one.panic(),

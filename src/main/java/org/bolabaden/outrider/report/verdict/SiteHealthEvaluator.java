@@ -22,7 +22,8 @@ import org.bolabaden.outrider.support.cause.RequestPathStep;
 /** Weighs the evidence for every service and every row of the name table. A name of which nothing was seen does not pass. Pure. */
 final class SiteHealthEvaluator {
 
-    private static final Comparator<RouteHealthObservation> WORST_FIRST = Comparator.comparing(RouteHealthObservation::result);
+    private static final Comparator<RouteHealthObservation> WORST_FIRST =
+            Comparator.comparing(RouteHealthObservation::result);
 
     private final NodeState state;
     private final Map<String, RouteHealthObservation> byName = new LinkedHashMap<>();

@@ -16,7 +16,8 @@ import org.bolabaden.outrider.support.cause.Condition;
  * @param excused whether its outage is the owner's own doing, so that no cause may call it down
  * @param lacking the evidence of a name that seems served, and was not seen to be
  */
-record SiteHealthVerdict(Condition condition, Optional<Cause> cause, boolean excused, Optional<RouteHealthObservation> lacking) {
+record SiteHealthVerdict(
+        Condition condition, Optional<Cause> cause, boolean excused, Optional<RouteHealthObservation> lacking) {
     // An update explains these. It does not explain a dead proxy or a bad certificate.
     private static final Set<CauseKind> OF_AN_UPDATE = Set.of(
             CauseKind.GONE, CauseKind.SERVICE, CauseKind.NODE, CauseKind.NAME, CauseKind.VISIT, CauseKind.FAILING);

@@ -40,7 +40,8 @@ record UnverifiedHostNameText(List<RouteHealthObservation> lacking, VerdictPhras
     List<Cause> notes(Predicate<String> withoutFault, Instant now) {
         return lacking.stream()
                 .filter(way -> way.result() == Result.UNVERIFIED && withoutFault.test(way.name()))
-                .collect(Collectors.groupingBy(RouteHealthObservation::account, LinkedHashMap::new, Collectors.toList()))
+                .collect(
+                        Collectors.groupingBy(RouteHealthObservation::account, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .limit(MAX_NOTES)

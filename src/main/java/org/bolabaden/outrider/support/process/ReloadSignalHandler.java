@@ -48,7 +48,8 @@ public final class ReloadSignalHandler {
                     .invoke(
                             null,
                             signal.getConstructor(String.class).newInstance(name),
-                            Proxy.newProxyInstance(ReloadSignalHandler.class.getClassLoader(), new Class<?>[] {handler}, calls));
+                            Proxy.newProxyInstance(
+                                    ReloadSignalHandler.class.getClassLoader(), new Class<?>[] {handler}, calls));
         } catch (ReflectiveOperationException refused) {
             // A JVM that was started with -Xrs hands out no signals. They keep their usual meaning there.
         }

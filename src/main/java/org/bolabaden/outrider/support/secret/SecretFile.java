@@ -100,7 +100,9 @@ public final class SecretFile {
     /** Returns whether every user of this machine can read the file, given its mode and the directories above it. */
     public static boolean isExposed(Path file) {
         try {
-            return FileOwnerAndMode.of(file).filter(FileOwnerAndMode::isReadByOthers).isPresent()
+            return FileOwnerAndMode.of(file)
+                            .filter(FileOwnerAndMode::isReadByOthers)
+                            .isPresent()
                     && FileOwnerAndMode.above(file.toRealPath()).stream().allMatch(FileOwnerAndMode::isPassedByOthers);
         } catch (IOException notThere) {
             return false;

@@ -39,8 +39,8 @@ public record UnsafeFileWriteAccess(Path at, String who, String remedy) {
             return Optional.of(new UnsafeFileWriteAccess(found.path(), EVERYBODY, "chmod o-w " + found.path()));
         }
         return found.isWrittenByGroup() && !trusted.contains(found.groupId())
-                ? Optional.of(
-                        new UnsafeFileWriteAccess(found.path(), "the group " + found.group(), "chmod g-w " + found.path()))
+                ? Optional.of(new UnsafeFileWriteAccess(
+                        found.path(), "the group " + found.group(), "chmod g-w " + found.path()))
                 : Optional.empty();
     }
 

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
-import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -105,7 +105,8 @@ class RenderedTcpTrafficTest {
             }
         };
         try (RenderedHaproxy haproxy = web.haproxy(version, one);
-                HaproxyPlanApplier applier = DrivenHaproxy.applier(haproxy.runtime(), event -> {}, listener, found -> 0)) {
+                HaproxyPlanApplier applier =
+                        DrivenHaproxy.applier(haproxy.runtime(), event -> {}, listener, found -> 0)) {
             applier.start();
             applier.submit(haproxy.render(two));
             ServerRef added = new ServerRef("web", "127.0.0.2:" + web.peer.port());

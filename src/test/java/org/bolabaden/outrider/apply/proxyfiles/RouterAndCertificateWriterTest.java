@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.traefik.AcmeChallengeRelayRouters;
+import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
 import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
 import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouters;
-import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
 import org.bolabaden.outrider.fleet.traefik.PlannedExtraProxyFiles;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.AfterEach;
@@ -46,7 +46,8 @@ class RouterAndCertificateWriterTest {
         PlannedExtraProxyFiles.Authorities copy =
                 new PlannedExtraProxyFiles.Authorities(place.resolve("outrider-nodes.pem"), "certificates");
         files.follow(
-                number, new PlannedExtraProxyFiles(List.of(place.resolve("outrider.yaml")), routers, Optional.of(copy)));
+                number,
+                new PlannedExtraProxyFiles(List.of(place.resolve("outrider.yaml")), routers, Optional.of(copy)));
         files.await(number);
     }
 

@@ -139,7 +139,10 @@ class Http2HopInHaproxyTest {
         start(version);
         Socket client = connect();
 
-        send(client, "/large", Map.of(NodeForwardingBackendNames.HEADER, NodeForwardingBackendNames.request(KEY, NODE, POOL)));
+        send(
+                client,
+                "/large",
+                Map.of(NodeForwardingBackendNames.HEADER, NodeForwardingBackendNames.request(KEY, NODE, POOL)));
         for (int status : List.of(502, 200)) {
             Socket server = accept();
             readUpTo(server, "\r\n\r\n");
@@ -155,7 +158,11 @@ class Http2HopInHaproxyTest {
         write(
                 client,
                 "%s /large HTTP/1.1\r\nHost: shop.test\r\nX-Forwarded-For: 203.0.113.200\r\n%s: %s\r\n%s\r\n\r\n"
-                        .formatted(method, NodeForwardingBackendNames.HEADER, NodeForwardingBackendNames.request(KEY, NODE, NODE), headers));
+                        .formatted(
+                                method,
+                                NodeForwardingBackendNames.HEADER,
+                                NodeForwardingBackendNames.request(KEY, NODE, NODE),
+                                headers));
         Socket server = accept();
         readUpTo(server, "\r\n\r\n");
         write(server, "HTTP/1.1 %d OK\r\n%s\r\n\r\n".formatted(status, headers));

@@ -111,8 +111,10 @@ class TraefikSnapshotRouterPlannerTest {
             traefik.awaitRouter("theirs");
             NodeSettings settings = settings(traefik);
 
-            assertThat(TraefikSnapshotRouterPlanner.asked(settings).dialect().oldRules()).isTrue();
-            assertThat(routers(TraefikSnapshotRouterPlanner.asked(settings), settings).newRules())
+            assertThat(TraefikSnapshotRouterPlanner.asked(settings).dialect().oldRules())
+                    .isTrue();
+            assertThat(routers(TraefikSnapshotRouterPlanner.asked(settings), settings)
+                            .newRules())
                     .isFalse();
         }
     }

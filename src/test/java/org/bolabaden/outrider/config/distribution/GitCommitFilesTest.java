@@ -39,8 +39,7 @@ class GitCommitFilesTest {
 
     @Test
     void tooMuchIsNoRegistry() {
-        assertThat(GitCommitFiles.of(file("big", GitCommitFiles.MAX_BYTES + 1))
-                        .fault())
+        assertThat(GitCommitFiles.of(file("big", GitCommitFiles.MAX_BYTES + 1)).fault())
                 .isPresent();
         assertThat(GitCommitFiles.of(file("fits", GitCommitFiles.MAX_BYTES)).fault())
                 .isEmpty();

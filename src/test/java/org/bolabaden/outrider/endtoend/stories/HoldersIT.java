@@ -288,9 +288,8 @@ class HoldersIT {
         }
 
         alder.outrider().start();
-        Reports.eventually(
-                () -> assertThat(Reports.overview(alder).toString())
-                        .contains("vault is unavailable through this node"));
+        Reports.eventually(() ->
+                assertThat(Reports.overview(alder).toString()).contains("vault is unavailable through this node"));
 
         // Birch has no Outrider, so its HAProxy ends the wait by itself.
         Reports.eventually(() -> assertThat(isServed(birch, VAULT.atPort())).isTrue());

@@ -63,9 +63,8 @@ class RequestRouterMatcherAtHomeTest {
     @Test
     void aLabelThatLostTheNameStillGetsTheVisitorsOfItsOwnNode() throws Exception {
         assertThat(explain(SHOP, node1(Offers.since(label("late", WHOLE, 10), NOW)), node2(PAGES)))
-                .isEqualTo(
-                        "goes to your router 'late@docker' by " + WHOLE + ", which serves only clients that connect"
-                                + " to this node");
+                .isEqualTo("goes to your router 'late@docker' by " + WHOLE + ", which serves only clients that connect"
+                        + " to this node");
     }
 
     @Test

@@ -59,8 +59,8 @@ public final class Claims {
     public static Registry registry(NodeName... listed) {
         Map<NodeName, Node> nodes = new LinkedHashMap<>();
         Stream.of(ALDER, BIRCH, CEDAR).forEach(node -> nodes.put(node, new Node(node, Optional.empty(), List.of())));
-        DiscoveredHostnameSettings shop =
-                new DiscoveredHostnameSettings(BalanceAlgorithm.ROUNDROBIN, Optional.empty(), List.of(), List.of(listed));
+        DiscoveredHostnameSettings shop = new DiscoveredHostnameSettings(
+                BalanceAlgorithm.ROUNDROBIN, Optional.empty(), List.of(), List.of(listed));
         DiscoveryRules rules =
                 new DiscoveryRules(List.of(), List.of(), DiscoveryRules.ALL.schedule(), Map.of(SHOP, shop));
         return new Registry("1", nodes, Map.of(), false, rules, NodeForwardingConfig.NONE);

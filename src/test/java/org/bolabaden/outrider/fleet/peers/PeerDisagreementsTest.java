@@ -202,7 +202,8 @@ class PeerDisagreementsTest {
         assertThat(step.next().open()).isEmpty();
         assertThat(step.events()).singleElement().satisfies(event -> {
             assertThat(event.name()).isEqualTo("peers_agree");
-            assertThat(event.reason().orElseThrow()).startsWith("node2 and this node no longer report different health for the backends on node3");
+            assertThat(event.reason().orElseThrow())
+                    .startsWith("node2 and this node no longer report different health for the backends on node3");
             assertThat(event.duration()).contains(Duration.ofSeconds(30));
         });
     }

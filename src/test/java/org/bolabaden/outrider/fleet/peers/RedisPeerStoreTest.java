@@ -66,7 +66,8 @@ class RedisPeerStoreTest {
                 "outrider:");
     }
 
-    private RedisPeerStore carrier(PeerStateStoreSettings.Redis settings, String node, Optional<Integer> port, Ears ears) {
+    private RedisPeerStore carrier(
+            PeerStateStoreSettings.Redis settings, String node, Optional<Integer> port, Ears ears) {
         RedisPeerStore carrier = new RedisPeerStore(
                 vertx,
                 settings,
@@ -83,7 +84,8 @@ class RedisPeerStoreTest {
     void twoHearOfEachOtherOverTlsWithTheRightsThatAreDocumented() throws Exception {
         RedisSecurity security = RedisSecurity.none().withTls(directory);
         RedisProcess redis = redis(security);
-        PeerStateStoreSettings.Redis settings = settings("s3cret", security.tls().map(RedisSecurity.Tls::authority));
+        PeerStateStoreSettings.Redis settings =
+                settings("s3cret", security.tls().map(RedisSecurity.Tls::authority));
         Ears first = new Ears();
         Ears second = new Ears();
         RedisPeerStore one = carrier(settings, "node1", Optional.of(redis.port()), first);

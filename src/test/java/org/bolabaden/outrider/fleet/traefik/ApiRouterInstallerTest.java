@@ -51,7 +51,8 @@ class ApiRouterInstallerTest {
             """;
     private static final String LOGIN = GUARDS.formatted("basicAuth: {users: ['me:$apr1$x$y']}");
 
-    private TraefikApiRouterClient own = new TraefikApiRouterClient(StartedFiles.WRITER, Duration.ofHours(1), Duration.ZERO);
+    private TraefikApiRouterClient own =
+            new TraefikApiRouterClient(StartedFiles.WRITER, Duration.ofHours(1), Duration.ZERO);
 
     private static TraefikProcess.Builder traefik() {
         return TraefikProcess.traefik().entryPoint("websecure").oftenChanged();

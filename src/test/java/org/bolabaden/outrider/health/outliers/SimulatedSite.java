@@ -65,7 +65,8 @@ final class SimulatedSite {
     }
 
     private void look() {
-        HealthyUndrainedBackends twins = new HealthyUndrainedBackends(TestBackends.service(backends), up().toList(), Set.of());
+        HealthyUndrainedBackends twins =
+                new HealthyUndrainedBackends(TestBackends.service(backends), up().toList(), Set.of());
         watch.judge(twins, now);
         steered.step(
                 new PoolWeightTracker.Facts(

@@ -59,7 +59,8 @@ class LocalAddressesAndGatewaysTest {
 
     @Test
     void loopbackAndThisMachinesOwnAddressesAreNotElsewhere() {
-        LocalAddressesAndGateways network = new LocalAddressesAndGateways(Set.of(address("10.8.0.1"), address("fd00::1")), List.of());
+        LocalAddressesAndGateways network =
+                new LocalAddressesAndGateways(Set.of(address("10.8.0.1"), address("fd00::1")), List.of());
 
         assertThat(network.isRemote(address("127.0.0.2"))).isFalse();
         assertThat(network.isRemote(address("::1"))).isFalse();

@@ -14,13 +14,13 @@ import org.bolabaden.outrider.fuzz.Reading;
 import org.bolabaden.outrider.fuzz.Target;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.health.sentinel.replies.AttachedReplicas;
-import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.ReplicaInfo;
 import org.bolabaden.outrider.health.sentinel.replies.ReplyParser;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEventParser;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelFailoverReadiness;
 
 /** What sentinels publish and answer, what Redis servers answer to ROLE and INFO, and what is remembered of both. */
@@ -70,8 +70,8 @@ public final class HostileSentinels {
                 || !AttachedReplicas.parse(text).addresses().isEmpty();
         Optional<SentinelMasterReply> master =
                 ReplyParser.master(ReplyParser.pairs(words), words.subList(0, Math.min(2, words.size())));
-        master.ifPresent(
-                view -> SentinelFailoverReadiness.of(view, ReplyParser.pairs(words), Optional.of(several), several, false));
+        master.ifPresent(view ->
+                SentinelFailoverReadiness.of(view, ReplyParser.pairs(words), Optional.of(several), several, false));
         return Reading.of(role.isPresent()
                 || tilt.isPresent()
                 || least.isPresent()

@@ -14,16 +14,16 @@ import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
-import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdateMessage;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdateMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
-import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
@@ -336,8 +336,11 @@ class PrimaryTrackerTest {
     }
 
     private static Primary offeredByHand(Endpoint backend, Instant since) {
-        return new Primary.Offered(id(backend), since, Optional.empty(), "set as the fixed primary in services.yaml,"
-                + " so Outrider does not fail over to another backend");
+        return new Primary.Offered(
+                id(backend),
+                since,
+                Optional.empty(),
+                "set as the fixed primary in services.yaml," + " so Outrider does not fail over to another backend");
     }
 
     private boolean matters(SentinelUpdate signal) {

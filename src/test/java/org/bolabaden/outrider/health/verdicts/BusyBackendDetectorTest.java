@@ -165,7 +165,9 @@ class BusyBackendDetectorTest implements BusyBackendChecks {
 
         passes(ONE);
 
-        assertThat(verdict()).returns(true, BackendVerdict::up).returns(HealthVerdictReason.NEEDED, BackendVerdict::rule);
+        assertThat(verdict())
+                .returns(true, BackendVerdict::up)
+                .returns(HealthVerdictReason.NEEDED, BackendVerdict::rule);
     }
 
     @ParameterizedTest

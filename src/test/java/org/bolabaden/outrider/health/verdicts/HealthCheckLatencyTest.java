@@ -43,7 +43,9 @@ class HealthCheckLatencyTest {
     @Test
     void theFirstByteCountsOrTheConnectionWhereNothingIsAsked() {
         assertThat(after(2_000_000).average()).isEqualTo(Duration.ofMillis(2));
-        assertThat(HealthCheckLatency.UNKNOWN.after(result(300_000, 0, Optional.empty())).average())
+        assertThat(HealthCheckLatency.UNKNOWN
+                        .after(result(300_000, 0, Optional.empty()))
+                        .average())
                 .isEqualTo(Duration.ofNanos(300_000));
     }
 
@@ -69,7 +71,8 @@ class HealthCheckLatencyTest {
     @Property
     void itStaysBetweenTheLeastAndTheMostThatWasMeasured(
             @ForAll @Size(min = 1, max = 100) List<@LongRange(min = 1, max = 60_000_000_000L) Long> samples) {
-        HealthCheckLatency latency = after(samples.stream().mapToLong(Long::longValue).toArray());
+        HealthCheckLatency latency =
+                after(samples.stream().mapToLong(Long::longValue).toArray());
         long least = samples.stream().mapToLong(Long::longValue).min().orElseThrow();
         long most = samples.stream().mapToLong(Long::longValue).max().orElseThrow();
 
@@ -90,7 +93,8 @@ class HealthCheckLatencyTest {
 
     @Test
     void aCheckThatTookNoTimeMeasuredNothing() {
-        assertThat(HealthCheckLatency.UNKNOWN.after(result(0, 0, Optional.empty()))).isEqualTo(HealthCheckLatency.UNKNOWN);
+        assertThat(HealthCheckLatency.UNKNOWN.after(result(0, 0, Optional.empty())))
+                .isEqualTo(HealthCheckLatency.UNKNOWN);
     }
 
     @Test

@@ -33,8 +33,8 @@ class RouteHealthTest {
     private static final SiteProbe AT_CONTAINER = SiteProbe.request(
                     new Endpoint("172.17.0.9", 80), false, PAGE.host(), "/")
             .direct(true);
-    private static final ProxyRoute OWN =
-            SHOP.endingAt(new ApplicationProbeTargets("shop@docker", List.of(AT_CONTAINER), List.of(), Optional.empty()));
+    private static final ProxyRoute OWN = SHOP.endingAt(
+            new ApplicationProbeTargets("shop@docker", List.of(AT_CONTAINER), List.of(), Optional.empty()));
     private static final SiteProbeResult NO_DATABASE = answer(500, "no database");
     private static final SiteProbeResult LOGIN = answer(401, "");
     private static final Optional<SiteWideErrorRate> ALL_FAIL =
@@ -331,7 +331,8 @@ class RouteHealthTest {
         for (int turn = 1; turn <= 4; turn++) {
             record.visitors()
                     .carry(
-                            new BackendEntryPointReporter.Bytes(1 + turn * newSessions, turn * 20, sentBefore + turn * sends),
+                            new BackendEntryPointReporter.Bytes(
+                                    1 + turn * newSessions, turn * 20, sentBefore + turn * sends),
                             now);
             run(3, taken);
         }

@@ -252,7 +252,10 @@ class OverallStatusEvaluatorTest {
         RedeployGraceTimers updates = RedeployGraceTimers.NONE.hearing(
                 Map.of("site", new ContainerUpdateAnnouncement(ContainerUpdatePhase.STARTED, 1)), NOW);
         Verdict verdict = Verdict.of(
-                state(PLAN, RouteHealthObservation.of("site", "site", Result.FAILED, RouteHealthObservation.answeredWith(status))),
+                state(
+                        PLAN,
+                        RouteHealthObservation.of(
+                                "site", "site", Result.FAILED, RouteHealthObservation.answeredWith(status))),
                 Set.of("site"));
         Instant later = NOW.plusSeconds(30);
 

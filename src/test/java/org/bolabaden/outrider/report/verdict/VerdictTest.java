@@ -296,7 +296,8 @@ class VerdictTest {
 
     @Test
     void theHeadlineDoesNotSayThatAllIsWellWhileAFileIsBeingChecked() {
-        Cause checking = StartupAndMaintenanceDiagnostics.waiting("/etc/http.cfg", "http.cfg is being checked", "why", NOW);
+        Cause checking =
+                StartupAndMaintenanceDiagnostics.waiting("/etc/http.cfg", "http.cfg is being checked", "why", NOW);
 
         Verdict verdict = of(Contact.ANSWERS, List.of(checking), site("www", on("a", Status.UP)));
 

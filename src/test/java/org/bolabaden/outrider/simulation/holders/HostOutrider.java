@@ -84,7 +84,9 @@ final class HostOutrider {
             saved = withHolders(saved, withoutRefusals(saved.holders()));
         }
         dead = new TreeMap<>(saved.owners().dead());
-        decide(PreviousRoutingState.of(saved, host.files, new NodeForwardingSecret("0".repeat(32)), host.now()), Map.of());
+        decide(
+                PreviousRoutingState.of(saved, host.files, new NodeForwardingSecret("0".repeat(32)), host.now()),
+                Map.of());
         host.lostState = false;
     }
 

@@ -50,7 +50,8 @@ final class OutriderProcess {
         this.fleet = fleet;
         this.sources = new SimulatedSources(machine, fleet);
         this.outputs = new SimulatedOutputs(machine, fleet);
-        NodeForwardingSecret mark = new NodeForwardingSecret("%016x%016x".formatted(machine.state.losses, machine.address.hashCode()));
+        NodeForwardingSecret mark =
+                new NodeForwardingSecret("%016x%016x".formatted(machine.state.losses, machine.address.hashCode()));
         this.last = decideFrom(PreviousRoutingState.of(machine.state.routing, machine.files, mark, fleet.now()));
         this.report = reportOf(last.routing().report());
     }

@@ -167,7 +167,8 @@ final class Visits {
     /** HAProxy sends the request to the named pool while that has a server, and else to the named node. */
     private Stream<Arrival> byProxyHop(Machine from, Request request) {
         HopModel hop = from.inHaproxy().rendered().hop();
-        String[] named = request.header(NodeForwardingBackendNames.HEADER).orElseThrow().split("/", -1);
+        String[] named =
+                request.header(NodeForwardingBackendNames.HEADER).orElseThrow().split("/", -1);
         List<Machine> pool = reachable(from, hop.pools(), named[2].endsWith(":") ? named[2] + Image.HOST : named[2]);
         Request sent = request.sentFrom(request.source())
                 .with(NodeForwardingBackendNames.HEADER, "")

@@ -47,7 +47,8 @@ class UnsafeFileWriteAccessTest {
         List<Optional<FileOwnerAndMode>> way = Arrays.stream(modes.split(" ", -1))
                 .map(mode -> mode.equals("-")
                         ? Optional.<FileOwnerAndMode>empty()
-                        : Optional.of(new FileOwnerAndMode(Path.of("/a/b"), "alice", group, id, Integer.parseInt(mode, 8))))
+                        : Optional.of(
+                                new FileOwnerAndMode(Path.of("/a/b"), "alice", group, id, Integer.parseInt(mode, 8))))
                 .toList();
         List<FileOwnerAndMode> above =
                 way.subList(1, way.size()).stream().flatMap(Optional::stream).toList();
@@ -65,7 +66,8 @@ class UnsafeFileWriteAccessTest {
             Files.setPosixFilePermissions(inner, PosixFilePermissions.fromString(way));
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
 
-            assertThat(UnsafeFileWriteAccess.isForEverybody(FileOwnerAndMode.of(socket), FileOwnerAndMode.above(socket)))
+            assertThat(UnsafeFileWriteAccess.isForEverybody(
+                            FileOwnerAndMode.of(socket), FileOwnerAndMode.above(socket)))
                     .isEqualTo(way.endsWith("x"));
         }
         Files.setPosixFilePermissions(inner, PosixFilePermissions.fromString("rwxr-xr-x"));

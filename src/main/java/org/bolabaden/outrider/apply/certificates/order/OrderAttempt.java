@@ -119,8 +119,8 @@ record OrderAttempt(CertificateDomains names, OrderCoordinator desk, FleetCertif
         desk.refresh();
         AcmeOrder.Issued issued = order.finish(desk.book().report().node());
         if (!fleet.add(issued.certificate())) {
-            throw OrderException.lost("the issued certificate was discarded,"
-                            + " because it is not newer than the fleet's current one");
+            throw OrderException.lost(
+                    "the issued certificate was discarded," + " because it is not newer than the fleet's current one");
         }
         desk.book()
                 .issued(

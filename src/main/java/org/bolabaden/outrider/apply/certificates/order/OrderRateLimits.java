@@ -115,8 +115,10 @@ final class OrderRateLimits {
         return history.lastIssued()
                 .map(last -> last.plus(TimeComparisons.least(
                         DAY, Duration.between(last, held.notAfter()).dividedBy(4))))
-                .map(at -> new EarliestOrderTime(at, "renewal is postponed,"
-                            + " because a certificate for these names was issued less than a day ago"));
+                .map(at -> new EarliestOrderTime(
+                        at,
+                        "renewal is postponed,"
+                                + " because a certificate for these names was issued less than a day ago"));
     }
 
     /**

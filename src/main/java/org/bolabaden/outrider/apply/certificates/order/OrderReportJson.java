@@ -126,8 +126,8 @@ record OrderReportJson(
                     Math.clamp(count, 1, Short.MAX_VALUE),
                     instant(retryAfter),
                     PrintableText.line(reason.orElse("the certificate request failed"), LONGEST_TEXT),
-                    PrintableText.line(remedy.orElse("run 'outrider events'"
-                            + " on the node whose request failed"), LONGEST_TEXT),
+                    PrintableText.line(
+                            remedy.orElse("run 'outrider events'" + " on the node whose request failed"), LONGEST_TEXT),
                     challenge.map(Challenged::toChallenge),
                     instant(challenge.map(Challenged::forgivenAt).orElse(at)));
         }

@@ -153,7 +153,8 @@ final class Rfc2136Zone implements DnsZoneClient {
         } catch (UnknownHostException odd) {
             throw new IOException(
                     "the DNS response is malformed: an IP address has "
-                            + record.data().array().length + " bytes, expected 4 or 16", odd);
+                            + record.data().array().length + " bytes, expected 4 or 16",
+                    odd);
         }
     }
 
@@ -169,7 +170,7 @@ final class Rfc2136Zone implements DnsZoneClient {
         Sets before = read.remove(set.name());
         if (before == null) {
             throw ZoneException.conflict("this node has just changed the name's records,"
-                            + " and must read the zone again before the next change");
+                    + " and must read the zone again before the next change");
         }
         List<WireRecord> demands = new ArrayList<>();
         demand(demands, set.name(), WireRecord.type(set.type()), before.of(set.type()));

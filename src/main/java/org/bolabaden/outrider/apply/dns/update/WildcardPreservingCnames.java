@@ -46,7 +46,7 @@ record WildcardPreservingCnames(DynamicUpdateClient zone) {
                 throw new IOException(
                         "the TXT record for DNS-01 would stop " + name
                                 + " from resolving through the zone's wildcard record."
-                            + " A temporary CNAME would prevent that, but it cannot be added: "
+                                + " A temporary CNAME would prevent that, but it cannot be added: "
                                 + failed.getMessage(),
                         failed);
             }

@@ -119,9 +119,9 @@ public final class HandWrittenBackendWeights {
     static boolean is(Collection<Found> servers, boolean asksMore) {
         return asksMore
                 || servers.stream()
-                        .anyMatch(server ->
-                                !RegistryToHaproxyMapping.isOurs(server.state().ref().server())
-                                        || (server.backup() && isLocal(server)));
+                        .anyMatch(server -> !RegistryToHaproxyMapping.isOurs(
+                                        server.state().ref().server())
+                                || (server.backup() && isLocal(server)));
     }
 
     private static boolean isLocal(Found server) {

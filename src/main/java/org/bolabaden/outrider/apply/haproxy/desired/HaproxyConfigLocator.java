@@ -93,8 +93,8 @@ public final class HaproxyConfigLocator {
             // HAProxy may read a copy of what the user's own template renders, which has no header.
             read(outputs)
                     .ifPresent(rendered -> backends.keySet()
-                            .removeAll(
-                                    BackendServerLines.byBackend(rendered.text()).keySet()));
+                            .removeAll(BackendServerLines.byBackend(rendered.text())
+                                    .keySet()));
         }
         return new UserHaproxyConfig(everything, backends);
     }

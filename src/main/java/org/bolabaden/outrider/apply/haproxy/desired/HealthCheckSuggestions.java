@@ -29,7 +29,8 @@ public final class HealthCheckSuggestions {
      * Returns one line of advice for each service with a server that HAProxy holds down for a reason our check misses.
      */
     public static List<String> of(ActualState actual, Collection<Service> services) {
-        RegistryToHaproxyMapping mapping = ServerMatcher.bind(services, ServerMatcher::literal, actual, RegistryToHaproxyMapping.NONE);
+        RegistryToHaproxyMapping mapping =
+                ServerMatcher.bind(services, ServerMatcher::literal, actual, RegistryToHaproxyMapping.NONE);
 
         List<String> lines = new ArrayList<>();
         for (Service service : services) {
@@ -96,7 +97,7 @@ public final class HealthCheckSuggestions {
     public static String remedy(Service service, ServerState server) {
         if (!server.checkedWhereItServes()) {
             return "\"check: {type: http, port: " + server.checkPort() + "}\", with the URL path"
-                            + " that HAProxy's check requests";
+                    + " that HAProxy's check requests";
         }
         return isRedis(service)
                 ? "\"primary: role\""

@@ -116,7 +116,8 @@ public final class ServerMatcher {
                 bindServers(backend, service.backends());
             }
         }
-        return new RegistryToHaproxyMapping(backends, servers, PeerForwardingBackends.sharing(services, present.keySet()));
+        return new RegistryToHaproxyMapping(
+                backends, servers, PeerForwardingBackends.sharing(services, present.keySet()));
     }
 
     /** A followed server that HAProxy has moved since is another one, for which the verdict does not hold. */

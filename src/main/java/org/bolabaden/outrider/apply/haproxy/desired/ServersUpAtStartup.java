@@ -29,7 +29,8 @@ public record ServersUpAtStartup(Map<BackendId, InetAddress> serving) {
 
     /** Finds the registry's backends among HAProxy's serving servers, without looking up any name. */
     public static ServersUpAtStartup of(ActualState actual, Collection<Service> services) {
-        RegistryToHaproxyMapping mapping = ServerMatcher.bind(services, ServerMatcher::literal, actual, RegistryToHaproxyMapping.NONE);
+        RegistryToHaproxyMapping mapping =
+                ServerMatcher.bind(services, ServerMatcher::literal, actual, RegistryToHaproxyMapping.NONE);
         Map<BackendId, InetAddress> serving = new LinkedHashMap<>();
         services.stream()
                 .flatMap(service -> service.backends().stream())

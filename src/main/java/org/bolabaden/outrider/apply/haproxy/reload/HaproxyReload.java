@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.apply.haproxy.files.ConfigErrorParser;
+import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
 import org.bolabaden.outrider.apply.render.ReloadStrategy;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -228,7 +228,8 @@ public final class HaproxyReload implements ReloadStrategy {
                     runtime.tables("show stat -1 3 -1").getFirst());
             return defined.stream().filter(name -> !running.contains(name)).toList();
         } catch (IOException notRunning) {
-            // HAProxy is not running, so report no proxy as missing: it reads the file when it starts. HaproxyPlanApplier
+            // HAProxy is not running, so report no proxy as missing: it reads the file when it starts.
+            // HaproxyPlanApplier
             // reports the outage.
             return List.of();
         }

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
 import org.bolabaden.outrider.apply.haproxy.socket.HaproxyProcessList;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
 
@@ -37,7 +37,10 @@ final class ReloadVerifier {
      * @param stopped tells whether Outrider is stopping; nothing is waited for then
      */
     ReloadVerifier(
-            Optional<RuntimeSocket> runtime, Optional<MasterSocket> master, BooleanSupplier stopped, ClockAndSleeper ticks) {
+            Optional<RuntimeSocket> runtime,
+            Optional<MasterSocket> master,
+            BooleanSupplier stopped,
+            ClockAndSleeper ticks) {
         this.ticks = ticks;
         this.began = ticks.nanos();
         this.runtime = runtime;

@@ -59,8 +59,10 @@ final class OldWorkerSessionLimits {
                     .toList();
             if (overdue.size() < all.size() && ++kept > MAX_WORKERS) {
                 cuts.add(new Cut(
-                        worker.getKey(), all, MAX_WORKERS + " old workers at most"
-                            + " may keep sessions open, and the oldest are closed first"));
+                        worker.getKey(),
+                        all,
+                        MAX_WORKERS + " old workers at most"
+                                + " may keep sessions open, and the oldest are closed first"));
             } else if (!overdue.isEmpty()) {
                 cuts.add(new Cut(
                         worker.getKey(),

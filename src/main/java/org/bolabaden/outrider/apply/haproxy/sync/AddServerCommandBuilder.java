@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.haproxy.desired.ServiceDerivedBackendNames;
 import org.bolabaden.outrider.apply.haproxy.desired.BackendServerLines;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceDerivedBackendNames;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.Command.AddServer;
@@ -71,7 +71,8 @@ final class AddServerCommandBuilder {
      * @param delivered the number of the last plan whose rendered files were loaded or have failed; a reload may still
      *     add the servers of a later plan
      */
-    List<Command> completed(List<Command> todo, Plan plan, RegistryToHaproxyMapping mapping, ActualState actual, long delivered) {
+    List<Command> completed(
+            List<Command> todo, Plan plan, RegistryToHaproxyMapping mapping, ActualState actual, long delivered) {
         List<AddServer> additions = todo.stream()
                 .filter(AddServer.class::isInstance)
                 .map(AddServer.class::cast)

@@ -13,10 +13,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.desired.ServiceDerivedBackendNames;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState.Pool;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState.Server;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceDerivedBackendNames;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -208,7 +208,7 @@ public final class ConfigMismatchWarnings {
                         && (now.weight() != server.weight().value() || now.weight() == 0),
                 () -> now.ref() + " has the weight " + now.weight() + ", which Outrider does not change.",
                 "To let Outrider set the weight, remove any 'weight 0' from the server's line in haproxy.cfg,"
-                            + " and use a dynamic 'balance' algorithm such as roundrobin.");
+                        + " and use a dynamic 'balance' algorithm such as roundrobin.");
     }
 
     private Optional<Difference> weakCheck(Pool pool, ServerState now) {

@@ -44,8 +44,9 @@ record NewServerOptionsResolver(
         if (alike.isEmpty()) {
             return configured.servers().isEmpty()
                     ? alone()
-                    : new ServerConnectionOptions.Unknown("the backend has no server"
-                            + " with the same URL scheme to copy them from", ServerOptions.PLAIN);
+                    : new ServerConnectionOptions.Unknown(
+                            "the backend has no server" + " with the same URL scheme to copy them from",
+                            ServerOptions.PLAIN);
         }
         List<ServerOptions> patterns = alike.stream().map(this::pattern).toList();
         ServerOptions options = filled(patterns.getFirst());

@@ -25,7 +25,10 @@ final class OrphanedOverrideCleanup {
      * changes, because its name may not have been looked up yet.
      */
     static Map<ServerRef, OutriderServerOverride> find(
-            Map<ServerRef, OutriderServerOverride> changes, Plan plan, DesiredState desired, RegistryToHaproxyMapping mapping) {
+            Map<ServerRef, OutriderServerOverride> changes,
+            Plan plan,
+            DesiredState desired,
+            RegistryToHaproxyMapping mapping) {
         if (changes.isEmpty()) {
             return changes;
         }

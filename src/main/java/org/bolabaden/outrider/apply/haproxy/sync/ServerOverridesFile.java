@@ -55,8 +55,8 @@ final class ServerOverridesFile implements AutoCloseable {
 
         OutriderServerOverride change() {
             Admin admin = LowerCaseEnum.of(Admin.values(), state)
-                    .orElseThrow(() -> new IllegalArgumentException("a saved server state is invalid,"
-                            + " expected 'ready', 'drain' or 'maint'"));
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "a saved server state is invalid," + " expected 'ready', 'drain' or 'maint'"));
             return new OutriderServerOverride(owner, admin, weight, down);
         }
     }

@@ -11,8 +11,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.Command.HealthUp;
 import org.bolabaden.outrider.apply.haproxy.socket.Command.SetState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 
 /**
  * Chooses the commands for the servers of a hand-written backend. There HAProxy's own check has the last word, because

@@ -42,7 +42,10 @@ final class BackendResponseCounter {
                 boolean anew = counters.responses().isBelow(before.responses());
                 ResponseCounts old = anew ? ResponseCounts.NONE : byServer.getOrDefault(server, ResponseCounts.NONE);
                 ResponseCounts total = counters.addTo(
-                        old, anew ? ServerCounters.NONE : before, NodeForwardingBackendNames.isOne(server), threadGroups);
+                        old,
+                        anew ? ServerCounters.NONE : before,
+                        NodeForwardingBackendNames.isOne(server),
+                        threadGroups);
                 if (excused.containsKey(server)
                         && (total.failed() > old.failed()
                                 || total.times().rejections() > old.times().rejections())) {

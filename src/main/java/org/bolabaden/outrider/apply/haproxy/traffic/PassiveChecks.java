@@ -14,11 +14,11 @@ import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
 import org.bolabaden.outrider.apply.haproxy.sync.SharedHaproxyPoll;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
+import org.bolabaden.outrider.support.observe.TimerCoalescer;
 
 /**
  * Reads HAProxy's counters several times a second on its own thread, because clients' requests meet a fault before a
@@ -58,7 +58,8 @@ public final class PassiveChecks implements Stage {
      *
      * @param applier knows whether HAProxy answers, and which backend each server stands for
      */
-    public PassiveChecks(RuntimeSocket socket, HaproxyPlanApplier applier, TrafficCountersListener listener, EventSink events) {
+    public PassiveChecks(
+            RuntimeSocket socket, HaproxyPlanApplier applier, TrafficCountersListener listener, EventSink events) {
         this.reader = new CounterReader(socket);
         this.applier = applier;
         this.listener = listener;

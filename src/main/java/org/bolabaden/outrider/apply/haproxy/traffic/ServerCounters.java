@@ -62,7 +62,8 @@ public record ServerCounters(
                 row.number("bin"),
                 row.number("bout"),
                 row.number("econ") + row.number("wretr"),
-                row.number("eresp") + (NodeForwardingBackendNames.isOne(row.text("pxname")) ? row.number("hrsp_5xx") : 0),
+                row.number("eresp")
+                        + (NodeForwardingBackendNames.isOne(row.text("pxname")) ? row.number("hrsp_5xx") : 0),
                 weight(row),
                 http ? HttpCounters.of(row) : HttpCounters.NONE,
                 http

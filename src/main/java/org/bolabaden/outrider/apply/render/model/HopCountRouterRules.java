@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
-import org.bolabaden.outrider.config.registry.routes.TrustedForwardingSecrets;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
+import org.bolabaden.outrider.config.registry.routes.TrustedForwardingSecrets;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
@@ -83,7 +83,9 @@ public record HopCountRouterRules(
      */
     private Optional<String> handedOver() {
         return inTurn.map(mark -> "(" + header(NodeForwardingHeaders.MARK, mark.header())
-                + (peers.isEmpty() ? "" : " || (" + header(NodeForwardingHeaders.NODE, mark.tag()) + " && " + from(peers) + ")")
+                + (peers.isEmpty()
+                        ? ""
+                        : " || (" + header(NodeForwardingHeaders.NODE, mark.tag()) + " && " + from(peers) + ")")
                 + ")");
     }
 
@@ -104,7 +106,8 @@ public record HopCountRouterRules(
         }
         return last() + " && !"
                 + any(Stream.concat(
-                        marks.all().stream().map(mark -> header(NodeForwardingHeaders.MARK, mark.header())), fromPeers()));
+                        marks.all().stream().map(mark -> header(NodeForwardingHeaders.MARK, mark.header())),
+                        fromPeers()));
     }
 
     /** Returns the route's Traefik rule, narrowed to exclude the requests that belong to other routes. */
@@ -134,7 +137,8 @@ public record HopCountRouterRules(
                 : hosts.stream()
                         .map(HostNameOrWildcard::new)
                         .map(one -> (one.isPattern() ? ".+[.]" : "") + ProxyConfigQuoting.regex(one.domain()))
-                        .collect(Collectors.joining("|", "HeaderRegexp(`" + NodeForwardingHeaders.FOR + "`, `^(", ")$`)"));
+                        .collect(Collectors.joining(
+                                "|", "HeaderRegexp(`" + NodeForwardingHeaders.FOR + "`, `^(", ")$`)"));
         return "(" + named + " || !HeaderRegexp(`" + NodeForwardingHeaders.FOR + "`, `.`))"
                 + (marks.areWhole() ? " && " + fromNode() : "");
     }
@@ -144,7 +148,8 @@ public record HopCountRouterRules(
         String tags = marks.all().stream().map(NodeForwardingSecret::tag).collect(Collectors.joining("|"));
         return any(Stream.concat(
                 Stream.of(
-                        "HeaderRegexp(`" + NodeForwardingHeaders.MARK + "`, `^" + NodeForwardingHeaders.MARK_PREFIX + "`)",
+                        "HeaderRegexp(`" + NodeForwardingHeaders.MARK + "`, `^" + NodeForwardingHeaders.MARK_PREFIX
+                                + "`)",
                         "HeaderRegexp(`" + NodeForwardingHeaders.NODE + "`, `^(" + tags + ")$`)"),
                 fromPeers()));
     }
@@ -172,7 +177,8 @@ public record HopCountRouterRules(
         return Stream.of(
                         byHeaders(wanted),
                         header(NodeForwardingHeaders.LIST, NodeForwardingHeaders.OF_NODE),
-                        "(" + header(NodeForwardingHeaders.LIST, NodeForwardingHeaders.OF_VISITOR) + " && !" + from(notPublic) + ")",
+                        "(" + header(NodeForwardingHeaders.LIST, NodeForwardingHeaders.OF_VISITOR) + " && !"
+                                + from(notPublic) + ")",
                         "(" + header(NodeForwardingHeaders.LIST, NodeForwardingHeaders.OF_PRIVATE)
                                 + (peers.isEmpty() ? "" : " && !" + from(peers)) + ")")
                 .distinct()

@@ -100,7 +100,8 @@ public final class HostMatcherSyntaxSelector {
         String options = variant.tlsOptions()
                 .or(() -> inherited.map(EntryPointTls::options))
                 .orElse(TlsOptions.DEFAULT);
-        return new OfRoute(own, written(options), TlsHostMatcherSyntax.ofWildcard(pattern, placeholder(options), orders));
+        return new OfRoute(
+                own, written(options), TlsHostMatcherSyntax.ofWildcard(pattern, placeholder(options), orders));
     }
 
     private OfRoute ofName(
@@ -151,7 +152,9 @@ public final class HostMatcherSyntaxSelector {
         return Optional.ofNullable(entryPoints.get(entryPoint.entryPoint()))
                 .flatMap(at -> followingTheUser(host, options, at, Optional.empty()))
                 .orElseGet(() -> new OfRoute(
-                        true, options, checksByRouter ? TlsHostMatcherSyntax.withFinalDots("") : TlsHostMatcherSyntax.BY_NAME));
+                        true,
+                        options,
+                        checksByRouter ? TlsHostMatcherSyntax.withFinalDots("") : TlsHostMatcherSyntax.BY_NAME));
     }
 
     /** Returns the TLS beside a router of the user's that gives the host other options; empty if there is no such router. */
@@ -176,7 +179,8 @@ public final class HostMatcherSyntaxSelector {
     }
 
     private static OfRoute withOwnTls(String options, Optional<String> resolver) {
-        return new OfRoute(true, written(options), TlsHostMatcherSyntax.byPattern(placeholder(options), resolver.orElse("")));
+        return new OfRoute(
+                true, written(options), TlsHostMatcherSyntax.byPattern(placeholder(options), resolver.orElse("")));
     }
 
     private static String written(String options) {

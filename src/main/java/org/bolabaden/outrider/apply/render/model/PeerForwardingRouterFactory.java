@@ -14,16 +14,16 @@ import org.bolabaden.outrider.config.registry.ElectedActiveReplica;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServicePlan;
 
 /** Derives from a plan the Traefik routers that forward the requests of discovered routes to other nodes. Pure. */
@@ -218,7 +218,8 @@ final class PeerForwardingRouterFactory {
                         .findFirst())
                 .orElseGet(() -> variant.edges().keySet().iterator().next());
         String node = NodeForwardingBackendNames.ofNode(first, variant.scheme(), route.http2());
-        return NodeForwardingBackendNames.request(listener.key(), dead ? NodeForwardingBackendNames.whileDead(node) : node, pool);
+        return NodeForwardingBackendNames.request(
+                listener.key(), dead ? NodeForwardingBackendNames.whileDead(node) : node, pool);
     }
 
     /**

@@ -11,8 +11,8 @@ import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServicePlan;
 
 /**
@@ -61,13 +61,16 @@ public record SpilloverRouter(int priority, String to, List<String> urls) {
                             .toList());
         }
         // Until HAProxy has loaded the route's backend, a twin's node serves.
-        String meanwhile = NodeForwardingBackendNames.ofNode(twins.getFirst().backend().node(), variant.scheme(), route.http2());
+        String meanwhile =
+                NodeForwardingBackendNames.ofNode(twins.getFirst().backend().node(), variant.scheme(), route.http2());
         return forwarding
                 .listener()
                 .map(listener -> new SpilloverRouter(
                         priority,
                         NodeForwardingBackendNames.request(
-                                listener.key(), meanwhile, NodeForwardingBackendNames.ofShare(service, variant.scheme())),
+                                listener.key(),
+                                meanwhile,
+                                NodeForwardingBackendNames.ofShare(service, variant.scheme())),
                         List.of(listener.url().toString())))
                 .orElse(NONE);
     }

@@ -32,8 +32,8 @@ public record StickyRouter(int priority, String ownCookie, String to) {
             return NONE;
         }
         // Until HAProxy has loaded the route's backend, a twin's node serves.
-        String meanwhile =
-                NodeForwardingBackendNames.ofNode(variant.edges().keySet().iterator().next(), variant.scheme(), route.http2());
+        String meanwhile = NodeForwardingBackendNames.ofNode(
+                variant.edges().keySet().iterator().next(), variant.scheme(), route.http2());
         return listener.own(variant.scheme())
                 .map(own -> new StickyRouter(
                         variant.above().getAsInt(),

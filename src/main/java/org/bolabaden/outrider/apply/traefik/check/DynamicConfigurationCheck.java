@@ -46,7 +46,8 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
     /** A text of the built-in template that passed the check, and the other inputs on which that result depended. */
     private record Passed(String text, Surroundings surroundings) {}
 
-    private record Surroundings(Path output, TraefikVersionAndSyntax dialect, Set<String> named, ProviderDirectory siblings) {}
+    private record Surroundings(
+            Path output, TraefikVersionAndSyntax dialect, Set<String> named, ProviderDirectory siblings) {}
 
     /** Creates a check for a Traefik of unknown version. */
     public DynamicConfigurationCheck() {
@@ -133,7 +134,10 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
     public static List<String> problemsOfOwn(Path file, String text) {
         List<String> problems = problemsAlone(file, text, TraefikVersionAndSyntax.USUAL);
         return problems.isEmpty()
-                        || problemsAlone(file, text, new TraefikVersionAndSyntax(TraefikVersionAndSyntax.USUAL.version(), true))
+                        || problemsAlone(
+                                        file,
+                                        text,
+                                        new TraefikVersionAndSyntax(TraefikVersionAndSyntax.USUAL.version(), true))
                                 .isEmpty()
                 ? List.of()
                 : problems;

@@ -28,7 +28,8 @@ final class HttpSectionCheck {
     private final UndefinedReferenceCheck references;
     private final TraefikVersionAndSyntax dialect;
 
-    private HttpSectionCheck(ProviderDefinitionIndex definitions, TraefikVersionAndSyntax dialect, FileFindings findings) {
+    private HttpSectionCheck(
+            ProviderDefinitionIndex definitions, TraefikVersionAndSyntax dialect, FileFindings findings) {
         this.dialect = dialect;
         this.definitions = definitions;
         this.findings = findings;
@@ -108,7 +109,9 @@ final class HttpSectionCheck {
                 && ChildServiceReferences.of(service).isEmpty()) {
             findings.add(line, what + " has no service to send requests to");
         }
-        new ChildServiceReferences(definitions).faults(name, service).forEach(fault -> findings.add(line, what + " " + fault));
+        new ChildServiceReferences(definitions)
+                .faults(name, service)
+                .forEach(fault -> findings.add(line, what + " " + fault));
     }
 
     private void loadBalancer(String what, int line, Table balancer) {

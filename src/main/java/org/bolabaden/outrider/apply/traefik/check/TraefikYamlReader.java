@@ -9,8 +9,8 @@ import org.bolabaden.outrider.apply.traefik.check.YamlValue.Items;
 import org.bolabaden.outrider.apply.traefik.check.YamlValue.Nothing;
 import org.bolabaden.outrider.apply.traefik.check.YamlValue.Scalar;
 import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
-import org.bolabaden.outrider.config.registry.yaml.ParserMessageRedactor;
 import org.bolabaden.outrider.config.registry.yaml.BoundedYamlParser;
+import org.bolabaden.outrider.config.registry.yaml.ParserMessageRedactor;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -28,7 +28,8 @@ record TraefikYamlReader(FileFindings findings) implements BoundedYamlParser.Bui
      */
     static Optional<Table> read(String text, FileFindings findings) {
         try {
-            YamlValue root = new BoundedYamlParser<>(text, new CoreSchema(), MAX_VALUES, new TraefikYamlReader(findings))
+            YamlValue root = new BoundedYamlParser<>(
+                            text, new CoreSchema(), MAX_VALUES, new TraefikYamlReader(findings))
                     .document()
                     .orElse(new Nothing(1));
             if (root instanceof Items || root instanceof Scalar) {

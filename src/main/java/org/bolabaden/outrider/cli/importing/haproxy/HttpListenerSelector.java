@@ -87,7 +87,8 @@ record HttpListenerSelector(String file, Function<List<HaproxyListener>, List<Im
                 && earlier.stream().anyMatch(other -> other instanceof ServiceDraft first && overlap(first, draft));
         return taken
                 ? new ImportResult.LeftOut(
-                        one.from(), where(listener) + ", and a service already imported from another port"
+                        one.from(),
+                        where(listener) + ", and a service already imported from another port"
                                 + " matches the same requests")
                 : one;
     }

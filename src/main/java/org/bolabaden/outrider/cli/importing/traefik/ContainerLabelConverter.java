@@ -48,7 +48,8 @@ final class ContainerLabelConverter {
     }
 
     /** Returns the routers, services and middlewares that the container gives to a Traefik with these settings. */
-    static TraefikConfigSource read(Container container, String node, ImportedTraefikStaticConfig settings, RunningTraefikConfig running) {
+    static TraefikConfigSource read(
+            Container container, String node, ImportedTraefikStaticConfig settings, RunningTraefikConfig running) {
         return new ContainerLabelConverter(container, node, running).source(settings);
     }
 
@@ -71,8 +72,8 @@ final class ContainerLabelConverter {
                         "services.yaml has no equivalent, so keep the container's Traefik labels for " + section)));
         List<String> closedBy = new ArrayList<>();
         TraefikConfigSource.unknownKeys(keys, config)
-                .forEach(key -> closedBy.add(
-                        "the unknown Traefik label '" + key + "' on the container " + container.name()));
+                .forEach(key ->
+                        closedBy.add("the unknown Traefik label '" + key + "' on the container " + container.name()));
         boolean routers =
                 !config.http().routers().isEmpty() || !config.tcp().routers().isEmpty();
         if (container.unclear().isEmpty()) {

@@ -82,7 +82,8 @@ record ImportedTraefikStaticConfig(
                 .forEach(name ->
                         entryPoints.putIfAbsent(lower(name), new EntryPoint(name, tree.at("entryPoints", name))));
         unknownKeys(tree, asked).forEach(key -> closedBy.add(key + " of Traefik's static configuration"));
-        return new ImportedTraefikStaticConfig(tree, entryPoints, traefiks.stream().findFirst(), closedBy);
+        return new ImportedTraefikStaticConfig(
+                tree, entryPoints, traefiks.stream().findFirst(), closedBy);
     }
 
     /**

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 
@@ -79,8 +79,7 @@ final class LoadBalancerConverter {
             keys.harmless("middlewares");
             balancer(service, keys);
             parts(service, keys);
-            keys.rest().forEach(key -> draft.close(
-                    "the setting '" + key + "' of the Traefik service " + name));
+            keys.rest().forEach(key -> draft.close("the setting '" + key + "' of the Traefik service " + name));
         }
     }
 
@@ -105,8 +104,8 @@ final class LoadBalancerConverter {
                     .filter(TraefikConfigTree::exists)
                     .forEach(part -> service(service.protocol(), service.qualify(part.text())));
         }
-        service.unknownKeys().forEach(key -> draft.close(
-                "the setting '" + key + "' of the Traefik service " + service.name()));
+        service.unknownKeys()
+                .forEach(key -> draft.close("the setting '" + key + "' of the Traefik service " + service.name()));
     }
 
     private void balancer(TraefikService service, UnconvertedKeyTracker keys) {
@@ -166,7 +165,7 @@ final class LoadBalancerConverter {
         if (mixed && !server.ownHost && !scheme.equals("http")) {
             draft.notes.add(authority
                     + " now receives its own address as the Host header instead of the host that the client requested,"
-                            + " because the service's servers use different URL schemes");
+                    + " because the service's servers use different URL schemes");
         }
         if (server.ownHost || (mixed && !scheme.equals("http"))) {
             return scheme + "://" + authority;

@@ -34,7 +34,8 @@ final class MergedTraefikSources {
      * @param written the files and labels
      * @param running the API, which repeats the files and labels
      */
-    MergedTraefikSources(ImportedTraefikStaticConfig settings, List<TraefikConfigSource> written, TraefikConfigSource running) {
+    MergedTraefikSources(
+            ImportedTraefikStaticConfig settings, List<TraefikConfigSource> written, TraefikConfigSource running) {
         this.settings = settings;
         List<TraefikConfigSource> present =
                 written.stream().filter(source -> source.absent().isEmpty()).toList();
@@ -83,7 +84,8 @@ final class MergedTraefikSources {
         return copy;
     }
 
-    private static TraefikConfig.Routing pooled(Protocol protocol, TraefikConfig all, List<TraefikConfigSource> present) {
+    private static TraefikConfig.Routing pooled(
+            Protocol protocol, TraefikConfig all, List<TraefikConfigSource> present) {
         Map<String, TraefikService> services = new TreeMap<>(all.of(protocol).services());
         Set<String> seen = new HashSet<>();
         present.stream()

@@ -95,9 +95,8 @@ record PublishedPorts(Container container, String node) {
                             + " is published only on loopback, so other nodes cannot reach it; publish it on the node's private address");
         }
         if (!port.address().isEmpty()) {
-            closedBy.add(
-                    which + " is published only on " + port.address() + ", but the imported service would not be"
-                            + " restricted to that address");
+            closedBy.add(which + " is published only on " + port.address() + ", but the imported service would not be"
+                    + " restricted to that address");
         }
         long others = container.ports().stream()
                 .filter(other -> other.published() > 0 && !other.udp())

@@ -40,8 +40,7 @@ final class RoutePrecedenceCheck {
     static void compare(List<ConvertedRouter> routes) {
         RoutePrecedenceCheck order = new RoutePrecedenceCheck();
         List<ConvertedRouter> byPriority = routes.stream()
-                .sorted(Comparator.comparingLong(ConvertedRouter::priority)
-                        .reversed())
+                .sorted(Comparator.comparingLong(ConvertedRouter::priority).reversed())
                 .toList();
         for (String host : TraefikSampleRequests.hosts(routes)) {
             List<Claim> claims = routes.stream()

@@ -69,8 +69,8 @@ record RouterEntryPoint(String entryPoint, boolean tls, Optional<String> limit) 
         boolean http = router.protocol() == Protocol.HTTP;
         boolean tls = router.tlsOptions().isPresent() || (http && known != null && known.tls());
         if (known == null) {
-            return Optional.of(new RouterEntryPoint(name, tls, Optional.of(name + " (an entry point"
-                    + " that Traefik does not define)")));
+            return Optional.of(new RouterEntryPoint(
+                    name, tls, Optional.of(name + " (an entry point" + " that Traefik does not define)")));
         }
         if (http && !tls && known.redirect().isPresent() && !hasRedirectPriority(known)) {
             return Optional.empty();

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
@@ -188,7 +188,7 @@ final class RouterReader {
             draft.mapping("https").put("options", router.qualify(options));
             draft.notes.add("keep the TLS options " + options
                     + " in Traefik's file provider; only Traefik can apply them,"
-                            + " so if HAProxy is your HTTP proxy, it answers 503 for this service");
+                    + " so if HAProxy is your HTTP proxy, it answers 503 for this service");
         }
     }
 }

@@ -28,7 +28,8 @@ public record HarmfulEditGuard(
         implements RegistryChangeGuard {
 
     @Override
-    public Optional<SuspiciousRegistryChange> suspect(NodeSettings settings, Registry before, Registry after, boolean fresh) {
+    public Optional<SuspiciousRegistryChange> suspect(
+            NodeSettings settings, Registry before, Registry after, boolean fresh) {
         NodeListChangeGuard nodes = new NodeListChangeGuard(known.get(), before, after);
         if (!byPeers.getAsBoolean()) {
             return nodes.suspect();

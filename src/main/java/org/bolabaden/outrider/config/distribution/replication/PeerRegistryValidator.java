@@ -129,10 +129,9 @@ record PeerRegistryValidator(ConfigurationDirectory files, NodeSettings settings
                             settings,
                             offered.contents().keySet(),
                             offered.edition().version())
-                    .orElseThrow(() -> new IOException(
-                            "the peer sent files that its services.yaml does not include;"
-                                    + " edit services.yaml on any node"
-                                    + " to publish a new version"));
+                    .orElseThrow(() -> new IOException("the peer sent files that its services.yaml does not include;"
+                            + " edit services.yaml on any node"
+                            + " to publish a new version"));
         } catch (ConfigurationException mistakes) {
             throw new IOException(
                     "it does not load here: "

@@ -57,7 +57,8 @@ record RegistryVersionBundle(
      */
     RegistryVersionBundle readBy(Map<String, RegistryFileVisibility> now) {
         boolean closed = now.entrySet().stream()
-                .anyMatch(file -> file.getValue() != readers.getOrDefault(file.getKey(), RegistryFileVisibility.EVERYBODY));
+                .anyMatch(file ->
+                        file.getValue() != readers.getOrDefault(file.getKey(), RegistryFileVisibility.EVERYBODY));
         RegistryVersion next = new RegistryVersion(edition.generation() + 1, edition.services(), edition.version());
         return new RegistryVersionBundle(
                 closed ? next : edition, closed ? lineage.below(edition) : lineage, source, contents, now);

@@ -70,8 +70,8 @@ final class RegistryVersionCodec {
                 return files(JsonTrees.parse(json));
             }
         } catch (IOException | IllegalArgumentException foreign) {
-            throw new IOException("the data cannot be decoded: it is corrupt,"
-                    + " or not a version of services.yaml", foreign);
+            throw new IOException(
+                    "the data cannot be decoded: it is corrupt," + " or not a version of services.yaml", foreign);
         }
         throw new IOException(TOO_LARGE);
     }

@@ -34,7 +34,8 @@ record RegistryVersionWriter(Path base) {
             // A file may hold a secret. So a new one is closed to other users if the peer's release does not say who
             // may read it.
             RegistryFileVisibility readers = next.readers()
-                    .getOrDefault(name, present == null ? RegistryFileVisibility.GROUP : RegistryFileVisibility.EVERYBODY);
+                    .getOrDefault(
+                            name, present == null ? RegistryFileVisibility.GROUP : RegistryFileVisibility.EVERYBODY);
             if (Arrays.equals(present, wanted)) {
                 close(name, readers);
                 continue;

@@ -359,6 +359,7 @@ public final class ConfigurationDirectory {
                 ? Optional.empty()
                 : SourceFile.read(path, mistakes)
                         .flatMap(file -> read(file, ConfigDistributionSchema.FORM, mistakes))
-                        .flatMap(tree -> ConfigDistributionSchema.FORM.decode(tree, new DecodeContext(mistakes, ownFile())));
+                        .flatMap(tree ->
+                                ConfigDistributionSchema.FORM.decode(tree, new DecodeContext(mistakes, ownFile())));
     }
 }

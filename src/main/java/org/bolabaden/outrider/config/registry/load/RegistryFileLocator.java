@@ -44,7 +44,7 @@ record RegistryFileLocator(Path directory, NodeSettings settings, RegistryDistri
                     SourcePosition.startOf(directory.resolve("watcher.yaml")),
                     "source: is outside of the configuration directory, but distribution.yaml has method: git; expected a"
                             + " file name relative to the repository directory ('path' in distribution.yaml),"
-                                    + " or method: none in distribution.yaml");
+                            + " or method: none in distribution.yaml");
             return Optional.empty();
         }
         try {

@@ -35,8 +35,8 @@ public record NodeForwardingConfig(
         Map<ServiceName, List<Target>> waysBack) {
 
     /** The forwarding settings of a node without discovery: no listener, no refused routes and no peers. */
-    public static final NodeForwardingConfig NONE =
-            new NodeForwardingConfig(Optional.empty(), List.of(), List.of(), "", TraefikEntryPointNames.UNKNOWN, TrustedForwardingSecrets.NONE);
+    public static final NodeForwardingConfig NONE = new NodeForwardingConfig(
+            Optional.empty(), List.of(), List.of(), "", TraefikEntryPointNames.UNKNOWN, TrustedForwardingSecrets.NONE);
 
     public NodeForwardingConfig {
         closed = List.copyOf(closed);

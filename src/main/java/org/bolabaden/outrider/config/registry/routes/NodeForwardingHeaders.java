@@ -67,7 +67,8 @@ public final class NodeForwardingHeaders {
     private NodeForwardingHeaders() {}
 
     /** Returns the headers for a request of Outrider's own that must be answered by a single node and not forwarded. */
-    public static Map<String, String> ofLastHop(String host, ClientIpRequirements terms, Optional<NodeForwardingSecret> mark) {
+    public static Map<String, String> ofLastHop(
+            String host, ClientIpRequirements terms, Optional<NodeForwardingSecret> mark) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put(HEADER, LAST);
         headers.put(FOR, host);

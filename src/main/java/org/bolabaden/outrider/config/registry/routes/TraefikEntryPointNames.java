@@ -10,9 +10,11 @@ import java.util.Optional;
  * @param certified whether the HTTPS entry point has its own TLS settings, which apply to routers without any
  * @param redirects whether the HTTP entry point redirects all requests to HTTPS
  */
-public record TraefikEntryPointNames(Optional<String> secure, Optional<String> plain, boolean certified, boolean redirects) {
+public record TraefikEntryPointNames(
+        Optional<String> secure, Optional<String> plain, boolean certified, boolean redirects) {
     /** The value for a Traefik whose entry points are not known. */
-    public static final TraefikEntryPointNames UNKNOWN = new TraefikEntryPointNames(Optional.empty(), Optional.empty(), false, false);
+    public static final TraefikEntryPointNames UNKNOWN =
+            new TraefikEntryPointNames(Optional.empty(), Optional.empty(), false, false);
 
     /** Returns the name of Traefik's entry point for HTTP or HTTPS; empty if there is none or it is unknown. */
     public Optional<String> of(EntryPointScheme scheme) {

@@ -15,8 +15,12 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  *     its requests cannot be told from a visitor's, so the headers of {@link NodeForwardingHeaders} are then believed from every client
  * @param byNode the mark of each node that has one
  */
-public record TrustedForwardingSecrets(Optional<NodeForwardingSecret> own, List<NodeForwardingSecret> all, Map<NodeName, NodeForwardingSecret> byNode) {
-    public static final TrustedForwardingSecrets NONE = new TrustedForwardingSecrets(Optional.empty(), List.of(), Map.of());
+public record TrustedForwardingSecrets(
+        Optional<NodeForwardingSecret> own,
+        List<NodeForwardingSecret> all,
+        Map<NodeName, NodeForwardingSecret> byNode) {
+    public static final TrustedForwardingSecrets NONE =
+            new TrustedForwardingSecrets(Optional.empty(), List.of(), Map.of());
 
     public TrustedForwardingSecrets {
         all = List.copyOf(all);

@@ -8,7 +8,8 @@ package org.bolabaden.outrider.config.registry.running;
  */
 public record SuspiciousRegistryChange(String what, String why) {
     static SuspiciousRegistryChange of(MassRemovalGuard.Loss loss) {
-        return new SuspiciousRegistryChange("removes most services", "it lacks " + loss + " of the running configuration");
+        return new SuspiciousRegistryChange(
+                "removes most services", "it lacks " + loss + " of the running configuration");
     }
 
     public String title() {

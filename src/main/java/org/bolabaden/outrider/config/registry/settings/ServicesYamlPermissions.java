@@ -62,15 +62,17 @@ public record ServicesYamlPermissions(boolean runCommands, Optional<List<Path>> 
         if (useLoopback) {
             return found;
         }
-        List<InetAddress> others =
-                found.stream().filter(address -> !LoopbackHostMatcher.has(address)).toList();
+        List<InetAddress> others = found.stream()
+                .filter(address -> !LoopbackHostMatcher.has(address))
+                .toList();
         return others.isEmpty() && ownName ? List.of(InetAddress.ofLiteral(OWN_NAME)) : others;
     }
 
     /** Returns whether all of the addresses are allowed, as they must be for a proxy that may pick any of them. */
     public boolean mayBeTaken(List<InetAddress> found) {
         InetAddress ownName = InetAddress.ofLiteral(OWN_NAME);
-        return useLoopback || found.stream().noneMatch(address -> LoopbackHostMatcher.has(address) && !address.equals(ownName));
+        return useLoopback
+                || found.stream().noneMatch(address -> LoopbackHostMatcher.has(address) && !address.equals(ownName));
     }
 
     /** Returns the allowed directories as text for a message. */

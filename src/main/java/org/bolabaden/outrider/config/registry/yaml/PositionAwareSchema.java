@@ -10,8 +10,8 @@ import java.util.function.BiFunction;
  * @param form the schema of the written value
  * @param make converts the value; it returns empty after reporting a mistake
  */
-public record PositionAwareSchema<S, T>(Schema<S> form, BiFunction<ValueWithPosition<S>, DecodeContext, Optional<T>> make)
-        implements Schema<T> {
+public record PositionAwareSchema<S, T>(
+        Schema<S> form, BiFunction<ValueWithPosition<S>, DecodeContext, Optional<T>> make) implements Schema<T> {
     @Override
     public Optional<T> decode(Yaml value, DecodeContext where) {
         return form.decode(value, where)

@@ -215,10 +215,9 @@ public final class HaproxyForwardingProber {
         }
         return answers
                 ? Optional.empty()
-                : Optional.of(
-                        "HAProxy gets no answer from " + entryPoint.node() + " for " + hosts.getFirst()
-                                + "; check that HAProxy can reach that node, and that the certificate's CA is a"
-                                + " system CA or is in discovery.ca_file of watcher.yaml");
+                : Optional.of("HAProxy gets no answer from " + entryPoint.node() + " for " + hosts.getFirst()
+                        + "; check that HAProxy can reach that node, and that the certificate's CA is a"
+                        + " system CA or is in discovery.ca_file of watcher.yaml");
     }
 
     private static String request(Request question, NodeEntryPoint entryPoint, String what) {

@@ -26,8 +26,8 @@ import org.bolabaden.outrider.support.time.Deadline;
 public final class PassthroughPortProber {
 
     private static final Duration WHILE_WATCHED = Duration.ofSeconds(1);
-    private static final TlsHelloProbe GREETING = new TlsHelloProbe(
-            Optional.empty(), ProxyResponseProbe.CONNECT_TIMEOUT, ProxyResponseProbe.ANSWER_TIMEOUT);
+    private static final TlsHelloProbe GREETING =
+            new TlsHelloProbe(Optional.empty(), ProxyResponseProbe.CONNECT_TIMEOUT, ProxyResponseProbe.ANSWER_TIMEOUT);
 
     private final TraefikReachabilityMonitor edges;
     private final Runnable wake;

@@ -73,7 +73,8 @@ public final class ProxyResponseProbe {
         String request = "GET / HTTP/1.1\r\nHost: " + NodeConnectivityTestRouters.ENTRY_POINT_TEST + "\r\n"
                 + NodeForwardingBackendNames.HEADER
                 + ": " + to
-                + "\r\nX-Forwarded-For: " + NodeConnectivityTestRouters.MADE_UP + "\r\n" + NodeForwardingHeaders.HEADER + ": "
+                + "\r\nX-Forwarded-For: " + NodeConnectivityTestRouters.MADE_UP + "\r\n" + NodeForwardingHeaders.HEADER
+                + ": "
                 + NodeForwardingHeaders.LAST
                 + "\r\nConnection: close\r\n\r\n";
         return exchange(listener, request.getBytes(StandardCharsets.US_ASCII))

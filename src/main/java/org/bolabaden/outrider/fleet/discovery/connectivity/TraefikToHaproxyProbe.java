@@ -27,10 +27,8 @@ final class TraefikToHaproxyProbe {
                 .iterator();
         while (places.hasNext()) {
             Endpoint place = places.next();
-            if (ProxyResponseProbe.greet(place, NodeConnectivityTestRouters.SOURCE)
-                    == ProxyResponseProbe.Reply.TLS) {
-                ProxyResponseProbe.Reply reply =
-                        ProxyResponseProbe.greet(place, NodeConnectivityTestRouters.LISTENER);
+            if (ProxyResponseProbe.greet(place, NodeConnectivityTestRouters.SOURCE) == ProxyResponseProbe.Reply.TLS) {
+                ProxyResponseProbe.Reply reply = ProxyResponseProbe.greet(place, NodeConnectivityTestRouters.LISTENER);
                 if (reply != ProxyResponseProbe.Reply.TLS) {
                     return reply == ProxyResponseProbe.Reply.HTTP ? reply : ProxyResponseProbe.Reply.CLOSED;
                 }

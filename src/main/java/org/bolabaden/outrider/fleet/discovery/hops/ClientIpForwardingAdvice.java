@@ -10,8 +10,8 @@ import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequire
 import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.localroutes.HeaderForwardingPolicy;
 import org.bolabaden.outrider.fleet.discovery.localroutes.ForwardingSensitiveTraefikSettings;
+import org.bolabaden.outrider.fleet.discovery.localroutes.HeaderForwardingPolicy;
 
 /**
  * Explains what the hop by headers changes for this node's own containers, and what keeps this node from using the

@@ -35,8 +35,8 @@ public record HopUnavailableReasons(ForwardingMethodSelector choices) {
 
     /** Returns why a pattern of hosts does not reach that entry point. By headers, all its names would share one certificate check. */
     public String ofPattern(NodeEntryPoint entryPoint) {
-        return "a host pattern must be forwarded with the PROXY protocol,"
-                + " but " + whyNoProxy(choices.entered(entryPoint));
+        return "a host pattern must be forwarded with the PROXY protocol," + " but "
+                + whyNoProxy(choices.entered(entryPoint));
     }
 
     private Optional<String> unmet(NodeEntryPoint entryPoint, HeaderForwardingRequirements needs) {

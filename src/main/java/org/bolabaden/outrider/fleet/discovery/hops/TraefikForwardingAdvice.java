@@ -21,7 +21,8 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
  * @param tlsChallenge true if one of its resolvers uses TLS-ALPN-01
  * @param hasResolver true if it gets certificates for the names of other nodes
  */
-public record TraefikForwardingAdvice(ForwardingSensitiveTraefikSettings edge, boolean tlsChallenge, boolean hasResolver) {
+public record TraefikForwardingAdvice(
+        ForwardingSensitiveTraefikSettings edge, boolean tlsChallenge, boolean hasResolver) {
     // Suffixes that public DNS does not have (RFC 8375, RFC 6762 and its appendix G).
     private static final Pattern PRIVATE_NAME =
             Pattern.compile(".+[.](home[.]arpa|internal|local|localdomain|lan|home|corp|intranet|private)");

@@ -25,8 +25,8 @@ import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
 import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -47,7 +47,10 @@ final class AdvertisedRouteCollector {
     private final Map<String, LocalRouteContainer> containers = new HashMap<>();
 
     AdvertisedRouteCollector(
-            HostPatternSharingRules patterns, TraefikEntryPointNames names, List<EntryPointRouters> entryPoints, Instant now) {
+            HostPatternSharingRules patterns,
+            TraefikEntryPointNames names,
+            List<EntryPointRouters> entryPoints,
+            Instant now) {
         this.local = patterns.local();
         this.patterns = patterns;
         this.names = names;

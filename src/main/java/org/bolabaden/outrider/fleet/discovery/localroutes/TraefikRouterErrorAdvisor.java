@@ -32,7 +32,10 @@ import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
  * @param labelled gives the names of the running containers that have a label with that beginning
  */
 public record TraefikRouterErrorAdvisor(
-        NodeName self, TraefikConfig traefik, TraefikEntryPointNames visitors, Function<String, List<String>> labelled) {
+        NodeName self,
+        TraefikConfig traefik,
+        TraefikEntryPointNames visitors,
+        Function<String, List<String>> labelled) {
 
     private static final Pattern NO_ENTRY_POINT = Pattern.compile("entryPoint \"([^\"]*)\" doesn't exist");
     private static final Pattern NO_MIDDLEWARE = Pattern.compile("middleware \"([^\"]*)\" does not exist");

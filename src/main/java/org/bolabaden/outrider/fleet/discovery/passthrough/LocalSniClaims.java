@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -177,9 +177,8 @@ public final class LocalSniClaims {
 
     private Optional<String> fault(String host, List<Router> routers, String condition) {
         if (!policy.writesRouters()) {
-            return Optional.of(
-                    "it needs TLS passthrough; add builtin:traefik-http under 'templates' in this node's"
-                            + " watcher.yaml");
+            return Optional.of("it needs TLS passthrough; add builtin:traefik-http under 'templates' in this node's"
+                    + " watcher.yaml");
         }
         if (!TcpRuleExtraMatchers.canBe(condition)) {
             return Optional.of("other nodes cannot use its rule, expected HostSNI, optionally combined with ClientIP"

@@ -55,7 +55,8 @@ public final class PassthroughStateCollector implements AutoCloseable {
         this.kept = new MonitoredStateWriter(
                 events, "no new host name gets TLS passthrough, and none moves to another node");
         this.stored = disk.read();
-        this.checks = new PassthroughConnectivityProber(stored.proven(), relaysInUse(templates), edges, changed, events);
+        this.checks =
+                new PassthroughConnectivityProber(stored.proven(), relaysInUse(templates), edges, changed, events);
         this.purging = stored.leases().serial() == 0 && passesOn(templates);
     }
 

@@ -19,7 +19,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param reached true while this node's Traefik is known to reach its HAProxy
  * @param ownTest the inputs of the connection test to this node's own entry points
  */
-public record SniFailoverRelayPlanner(List<SniFailoverRelay> all, boolean reached, PassthroughPortProber.Request ownTest) {
+public record SniFailoverRelayPlanner(
+        List<SniFailoverRelay> all, boolean reached, PassthroughPortProber.Request ownTest) {
     /** The state of a node whose HAProxy is missing, or cannot end sessions. */
     public static final SniFailoverRelayPlanner NONE =
             new SniFailoverRelayPlanner(List.of(), false, new PassthroughPortProber.Request("", true, false));
@@ -53,7 +54,8 @@ public record SniFailoverRelayPlanner(List<SniFailoverRelay> all, boolean reache
                                     entryPoint))));
             all.add(new SniFailoverRelay(name, links, Optional.empty()));
         }
-        return new SniFailoverRelayPlanner(all, reached, new PassthroughPortProber.Request(own.settings(), own.quiet(), false));
+        return new SniFailoverRelayPlanner(
+                all, reached, new PassthroughPortProber.Request(own.settings(), own.quiet(), false));
     }
 
     private static List<SniName> names(ElectionOutcome holdings) {

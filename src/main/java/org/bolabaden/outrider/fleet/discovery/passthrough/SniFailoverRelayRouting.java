@@ -16,7 +16,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
  *
  * @param listening the relays' addresses at which HAProxy takes connections
  */
-record SniFailoverRelayRouting(SniRouteDecision choice, Set<Endpoint> listening, PassthroughPortProber.Results portTests) {
+record SniFailoverRelayRouting(
+        SniRouteDecision choice, Set<Endpoint> listening, PassthroughPortProber.Results portTests) {
     /** Returns this node's entry point, if connections for the name may have to come back to it. */
     static Optional<PassthroughPortProber.Port> ownPort(SniRouteDecision choice) {
         if (choice.own().filter(SniClaim::isShared).isEmpty()
@@ -67,7 +68,8 @@ record SniFailoverRelayRouting(SniRouteDecision choice, Set<Endpoint> listening,
                 .flatMap(link -> choice.entryPoint()
                         .map(at -> new PassthroughRouters.Tcp(
                                 PassthroughRouters.OWN + choice.name(),
-                                choice.own().orElseThrow().rule() + " && !ClientIP(`" + SniFailoverRelay.RETURNED + "`)",
+                                choice.own().orElseThrow().rule() + " && !ClientIP(`" + SniFailoverRelay.RETURNED
+                                        + "`)",
                                 at.aboveTcp(choice.name().host()),
                                 at.name(),
                                 Optional.of(link.bind()))));

@@ -124,9 +124,8 @@ record ComposeFile(Path path, JsonNode tree, Map<String, String> places, List<St
         List<String> found = new ArrayList<>();
         unknown(tree, SECTIONS).forEach(key -> found.add("the unknown key " + key + " in " + path.getFileName()));
         tree.path("services")
-                .forEachEntry((name, service) ->
-                        unknown(service, KEYS).forEach(key -> found.add("the unknown key " + key + " in the"
-                                + " service " + name)));
+                .forEachEntry((name, service) -> unknown(service, KEYS)
+                        .forEach(key -> found.add("the unknown key " + key + " in the" + " service " + name)));
         return found;
     }
 

@@ -84,7 +84,8 @@ public final class ContainerRequestedHosts {
                 .findFirst();
     }
 
-    private Stream<RequestedHostOrPort> ofTraefik(NodeName node, NodeRouteAdvertisement offers, FleetRouteClaims claims) {
+    private Stream<RequestedHostOrPort> ofTraefik(
+            NodeName node, NodeRouteAdvertisement offers, FleetRouteClaims claims) {
         Stream<RequestedHostOrPort> home = offers.home().stream()
                 .flatMap(router -> router.schemes().stream()
                         .map(scheme -> new RequestedHostOrPort(
@@ -102,8 +103,8 @@ public final class ContainerRequestedHosts {
     }
 
     private static String atHome(NodeName node) {
-        return node + " keeps this route local only, so other nodes do not serve it;"
-                + " 'outrider discovered' on " + node + " says why";
+        return node + " keeps this route local only, so other nodes do not serve it;" + " 'outrider discovered' on "
+                + node + " says why";
     }
 
     private Stream<RequestedHostOrPort> rows(FleetRouteClaims claims, Predicate<Claim> wanted) {

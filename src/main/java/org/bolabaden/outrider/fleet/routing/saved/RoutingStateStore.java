@@ -38,8 +38,10 @@ public final class RoutingStateStore {
                 events, "after a restart, the services of other nodes' containers would not be known");
         this.owners = new MonitoredStateWriter(
                 events, "after a restart, host names would be assigned to their dead nodes again" + " for a while");
-        this.gone = new MonitoredStateWriter(events, "after a restart, Outrider would not know which services"
-                + " have stopped, or were cleared by 'outrider forget'");
+        this.gone = new MonitoredStateWriter(
+                events,
+                "after a restart, Outrider would not know which services"
+                        + " have stopped, or were cleared by 'outrider forget'");
         this.holders = new MonitoredStateWriter(
                 events,
                 "after a restart, clients could reach a standby copy in place of the active one, until another node answers");

@@ -55,7 +55,11 @@ public final class RouterChainResolver {
         return List.copyOf(found);
     }
 
-    private void follow(RouterMiddlewareServiceChain before, Router router, List<String> middlewares, List<RouterMiddlewareServiceChain> found) {
+    private void follow(
+            RouterMiddlewareServiceChain before,
+            Router router,
+            List<String> middlewares,
+            List<RouterMiddlewareServiceChain> found) {
         RouterMiddlewareServiceChain passage =
                 before.with(router).with(steps(router.protocol(), middlewares, Source.ROUTER, router.name()));
         List<Router> next =
@@ -75,7 +79,11 @@ public final class RouterChainResolver {
         }
     }
 
-    private void follow(RouterMiddlewareServiceChain before, Protocol protocol, String name, List<RouterMiddlewareServiceChain> found) {
+    private void follow(
+            RouterMiddlewareServiceChain before,
+            Protocol protocol,
+            String name,
+            List<RouterMiddlewareServiceChain> found) {
         TraefikService service = config.of(protocol).services().get(name);
         if (service == null) {
             found.add(before.with(TraefikService.unknown(protocol, name)));
@@ -88,7 +96,8 @@ public final class RouterChainResolver {
                     .with(List.of(new Step(Middleware.unknown(protocol, name), Source.SERVICE, name, name))));
             return;
         }
-        RouterMiddlewareServiceChain passage = before.with(service).with(steps(protocol, service.middlewares(), Source.SERVICE, name));
+        RouterMiddlewareServiceChain passage =
+                before.with(service).with(steps(protocol, service.middlewares(), Source.SERVICE, name));
         List<String> next = service.children();
         if (next.isEmpty()) {
             found.add(passage);

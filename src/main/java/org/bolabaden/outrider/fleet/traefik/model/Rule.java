@@ -120,7 +120,9 @@ public sealed interface Rule {
             case All all ->
                 all.parts().stream().map(part -> part.reach(host)).reduce(RuleHostCoverage.ALL, RuleHostCoverage::and);
             case Any any ->
-                any.parts().stream().map(part -> part.reach(host)).reduce(RuleHostCoverage.NOTHING, RuleHostCoverage::or);
+                any.parts().stream()
+                        .map(part -> part.reach(host))
+                        .reduce(RuleHostCoverage.NOTHING, RuleHostCoverage::or);
             case Not not -> not.part().reach(host).not();
             case Matcher matcher -> RuleMatcherEvaluator.reach(matcher, host);
         };

@@ -142,9 +142,8 @@ final class CheckSchedule {
         } else {
             // The backend is scheduled with a different check. Its result would not answer this request, and the two
             // checks must not run at once.
-            future.completeExceptionally(new IllegalArgumentException(
-                    plan.backend.id() + " is already scheduled with a different health check;"
-                            + " request the scheduled check instead"));
+            future.completeExceptionally(new IllegalArgumentException(plan.backend.id()
+                    + " is already scheduled with a different health check;" + " request the scheduled check instead"));
         }
     }
 

@@ -83,8 +83,10 @@ public final class ProbeEngine implements Stage {
             engine.thread.start();
             return engine;
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot start health checks: opening the socket selector (epoll) failed;"
-                    + " check the open-files limit (ulimit -n)", e);
+            throw new UncheckedIOException(
+                    "cannot start health checks: opening the socket selector (epoll) failed;"
+                            + " check the open-files limit (ulimit -n)",
+                    e);
         }
     }
 
@@ -185,9 +187,8 @@ public final class ProbeEngine implements Stage {
     /** Checks a backend once beside its regular checks, and waits that long for its answer. It fails as {@link #probeOnce} does. */
     public CompletionStage<ProbeResult> probePatiently(Backend backend, Duration patience) {
         if (singleChecks.size() >= settings.maxConcurrent() / 8) {
-            return CompletableFuture.failedFuture(
-                    new RejectedExecutionException("a probe with a long timeout was skipped,"
-                            + " because it would delay the regular health checks"));
+            return CompletableFuture.failedFuture(new RejectedExecutionException(
+                    "a probe with a long timeout was skipped," + " because it would delay the regular health checks"));
         }
         return single(
                 PreparedCheck.of(backend, settings).within(patience),

@@ -30,7 +30,9 @@ public record Http1ToHttp2Adapter(Prober.Source http1, String scheme) implements
 
     @Override
     public boolean saysTheSame(Prober.Source other) {
-        return other instanceof Http1ToHttp2Adapter http2 && scheme.equals(http2.scheme) && http1.saysTheSame(http2.http1);
+        return other instanceof Http1ToHttp2Adapter http2
+                && scheme.equals(http2.scheme)
+                && http1.saysTheSame(http2.http1);
     }
 
     /** A prober that starts the HTTP/2 exchange once the HTTP/1.1 prober has produced its request. */

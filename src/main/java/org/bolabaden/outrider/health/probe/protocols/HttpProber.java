@@ -152,7 +152,8 @@ public final class HttpProber implements Prober {
                 return redirected(location.get());
             }
         }
-        NextProberAction other = seen == null ? NextProberAction.PASSED : judge(Kind.WRONG_SERVICE, wanted.identity, seen);
+        NextProberAction other =
+                seen == null ? NextProberAction.PASSED : judge(Kind.WRONG_SERVICE, wanted.identity, seen);
         if (other != NextProberAction.PASSED) {
             return other;
         }

@@ -72,7 +72,8 @@ public final class RedisProber implements Prober {
                 }
                 Optional<String> wrong = judge(question, reply.get());
                 if (wrong.isPresent()) {
-                    return new NextProberAction.Failed(isPrimaryInReadPool(wrong.get()) ? Kind.ABSENT : REDIS, wrong.get());
+                    return new NextProberAction.Failed(
+                            isPrimaryInReadPool(wrong.get()) ? Kind.ABSENT : REDIS, wrong.get());
                 }
                 if (asked.isEmpty()) {
                     return NextProberAction.PASSED;

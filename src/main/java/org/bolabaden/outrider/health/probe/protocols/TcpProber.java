@@ -142,8 +142,10 @@ public final class TcpProber implements Prober {
         private final Supplier<Listener> expected;
 
         private Source(Check.Tcp check) {
-            this.send =
-                    check.send().map(EscapedBytes::bytes).map(NextProberAction.Say::new).orElse(null);
+            this.send = check.send()
+                    .map(EscapedBytes::bytes)
+                    .map(NextProberAction.Say::new)
+                    .orElse(null);
             this.expected = check.expect().map(Source::listener).orElse(() -> ANYTHING);
         }
 

@@ -88,8 +88,8 @@ record FailoverRules(FailoverInput situation, LastPrimaryDecision standing, Set<
                 ? new ManualPromotionCheck(situation, named).obstacle()
                 : Optional.of("it is not a backend of the service");
         if (obstacle.isPresent()) {
-            return new FailoverDecision.Keep(names(named) + ", but no failover"
-                    + " promoted that server, and " + obstacle.get());
+            return new FailoverDecision.Keep(
+                    names(named) + ", but no failover" + " promoted that server, and " + obstacle.get());
         }
         String proof = named.address() + " says master, and the former primary is gone or a replica; " + names(named);
         return new FailoverDecision.Offer(named.address(), named.epoch(), false, proof);

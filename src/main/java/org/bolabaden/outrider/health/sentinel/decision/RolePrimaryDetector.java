@@ -108,8 +108,9 @@ public record RolePrimaryDetector(
     public Primary primary() {
         Optional<Endpoint> present = standing.primary();
         if (present.isEmpty()) {
-            return new Primary.Unknown(serving, contested().orElse("no backend is confirmed yet"
-                    + " as the only one with the role master"));
+            return new Primary.Unknown(
+                    serving,
+                    contested().orElse("no backend is confirmed yet" + " as the only one with the role master"));
         }
         BackendId backend = followed.listed().get(present.get());
         return backend == null

@@ -2,10 +2,10 @@ package org.bolabaden.outrider.health.sentinel.decision;
 
 import java.time.Instant;
 import java.util.Map;
-import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -23,7 +23,12 @@ public sealed interface SentinelUpdate {
      * @param address where it is reached, as configured or as another Sentinel reported
      * @param others the other Sentinels that it knows, with their addresses
      */
-    record Viewed(Instant at, SentinelId sentinel, Endpoint address, SentinelMasterReply view, Map<SentinelId, Endpoint> others)
+    record Viewed(
+            Instant at,
+            SentinelId sentinel,
+            Endpoint address,
+            SentinelMasterReply view,
+            Map<SentinelId, Endpoint> others)
             implements SentinelUpdate {
         public Viewed {
             others = Map.copyOf(others);

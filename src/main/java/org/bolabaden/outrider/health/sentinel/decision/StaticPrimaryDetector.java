@@ -13,7 +13,10 @@ public record StaticPrimaryDetector(TrackedMaster followed, BackendId backend, I
         implements PrimaryDetector {
     @Override
     public Primary primary() {
-        return new Primary.Offered(backend, since, Optional.empty(), "set as the fixed primary in services.yaml,"
-                + " so Outrider does not fail over to another backend");
+        return new Primary.Offered(
+                backend,
+                since,
+                Optional.empty(),
+                "set as the fixed primary in services.yaml," + " so Outrider does not fail over to another backend");
     }
 }

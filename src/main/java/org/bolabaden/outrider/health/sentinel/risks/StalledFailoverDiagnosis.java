@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelReplicaView;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelFailoverReadiness;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -58,8 +58,8 @@ record StalledFailoverDiagnosis(FailoverReadiness known) {
     }
 
     private Optional<Obstacle> noQuorum(SentinelFailoverReadiness said) {
-        if (!known.sentinelsThat(
-                        one -> !one.timers().tilt() && one.view().flags().contains(SentinelMasterReply.Flag.OBJECTIVELY_DOWN))
+        if (!known.sentinelsThat(one ->
+                        !one.timers().tilt() && one.view().flags().contains(SentinelMasterReply.Flag.OBJECTIVELY_DOWN))
                 .isEmpty()) {
             return Optional.empty();
         }
@@ -130,8 +130,9 @@ record StalledFailoverDiagnosis(FailoverReadiness known) {
                 .toList();
         String why = "the Sentinel at " + leader + " needs " + majority(said) + " votes and can get " + reached(said)
                 + ", because it has no answer from "
-                + FailoverRisk.list(
-                        silent.stream().map(SentinelFailoverReadiness.Peer::address).toList());
+                + FailoverRisk.list(silent.stream()
+                        .map(SentinelFailoverReadiness.Peer::address)
+                        .toList());
         String master = known.followed().master();
         return Optional.of(
                 silent.stream().anyMatch(this::isGhost)

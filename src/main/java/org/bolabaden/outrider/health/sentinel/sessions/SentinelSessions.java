@@ -20,9 +20,9 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdateMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
-import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.observe.Event;
@@ -82,7 +82,11 @@ final class SentinelSessions {
     }
 
     SentinelSessions(
-            RedisConnector dialer, HostResolver names, SentinelUpdateBuffer out, InstantSource clock, EventSink events) {
+            RedisConnector dialer,
+            HostResolver names,
+            SentinelUpdateBuffer out,
+            InstantSource clock,
+            EventSink events) {
         this.dialer = dialer;
         this.names = names;
         this.out = out;
@@ -215,7 +219,8 @@ final class SentinelSessions {
         });
     }
 
-    private boolean viewed(Member member, ServiceName service, SentinelMasterReply view, Map<SentinelId, Endpoint> others) {
+    private boolean viewed(
+            Member member, ServiceName service, SentinelMasterReply view, Map<SentinelId, Endpoint> others) {
         Optional<SentinelId> id = member.session.id();
         TrackedMaster about = followed.get(service);
         SentinelUpdateSequencer relay = member.relays.get(service);

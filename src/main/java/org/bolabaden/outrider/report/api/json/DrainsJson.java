@@ -12,8 +12,8 @@ import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.bolabaden.outrider.report.stages.MaintenanceBypassAdvice;
+import org.bolabaden.outrider.report.stages.StageQueryFacade;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** Drains as JSON, with their open sessions in the proxies. This is public API: change it only on purpose. */

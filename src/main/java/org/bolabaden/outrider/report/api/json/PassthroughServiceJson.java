@@ -56,7 +56,8 @@ final class PassthroughServiceJson {
                 .toList();
     }
 
-    private static StatusPageJson.Cell cell(Backend backend, PassthroughReplicas.Copy copy, BackendTrafficDetails details) {
+    private static StatusPageJson.Cell cell(
+            Backend backend, PassthroughReplicas.Copy copy, BackendTrafficDetails details) {
         return new StatusPageJson.Cell(
                 backend.id().endpoint().toString(),
                 backend.node().value(),

@@ -32,7 +32,8 @@ class DesiredStateTest {
     private static final ServiceName REDIS = new ServiceName("redis");
     private static final Backend OWN = TestBackends.local("redis", "node1", 6_379);
     private static final Backend PEER = TestBackends.peer("redis", "node2", 6_379);
-    private static final RegistryToHaproxyMapping BINDING = new RegistryToHaproxyMapping(Map.of(REDIS, "redis"), Map.of());
+    private static final RegistryToHaproxyMapping BINDING =
+            new RegistryToHaproxyMapping(Map.of(REDIS, "redis"), Map.of());
 
     private final Map<ServerRef, ServerState> actual = new LinkedHashMap<>();
 
@@ -205,7 +206,8 @@ class DesiredStateTest {
         Backend written = TestBackends.peer("redis", "10.0.0.1", 6_379);
         ServerRef ref = new ServerRef("redis", "by-hand");
         InetAddress moved = InetAddress.ofLiteral("10.0.0.2");
-        RegistryToHaproxyMapping binding = new RegistryToHaproxyMapping(Map.of(REDIS, "redis"), Map.of(written.id(), ref));
+        RegistryToHaproxyMapping binding =
+                new RegistryToHaproxyMapping(Map.of(REDIS, "redis"), Map.of(written.id(), ref));
 
         actual.put(
                 ref,
@@ -239,7 +241,8 @@ class DesiredStateTest {
     void aServerThatSpeaksTlsIsAmongThoseThatAreReachedByAUrl() {
         Plan plan =
                 Plans.service("site").http().ready("node1", 80).tls("edge.org").plan();
-        RegistryToHaproxyMapping binding = new RegistryToHaproxyMapping(Map.of(new ServiceName("site"), "site"), Map.of());
+        RegistryToHaproxyMapping binding =
+                new RegistryToHaproxyMapping(Map.of(new ServiceName("site"), "site"), Map.of());
 
         found("site", "by-hand");
         assertThat(desired(plan, binding, Set.of()).pools().getFirst().servers())
@@ -270,7 +273,8 @@ class DesiredStateTest {
                         new ServicePlan(TestBackends.service(PEER), List.of(), Optional.empty(), Map.of(), false)));
 
         assertThat(pools(empty)).isEmpty();
-        assertThat(desired(plan(false, PEER), RegistryToHaproxyMapping.NONE, Set.of()).pools())
+        assertThat(desired(plan(false, PEER), RegistryToHaproxyMapping.NONE, Set.of())
+                        .pools())
                 .isEmpty();
     }
 }

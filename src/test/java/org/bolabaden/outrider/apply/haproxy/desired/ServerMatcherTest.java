@@ -147,7 +147,10 @@ class ServerMatcherTest {
         haproxy("cache", "one", "10.0.0.1", 6379);
         List<Service> services = Plans.service("redis-main").ready("node", 6379).registry();
         RegistryToHaproxyMapping before = ServerMatcher.bind(
-                services, backend -> Optional.of(InetAddress.ofLiteral("10.0.0.1")), actual(), RegistryToHaproxyMapping.NONE);
+                services,
+                backend -> Optional.of(InetAddress.ofLiteral("10.0.0.1")),
+                actual(),
+                RegistryToHaproxyMapping.NONE);
 
         RegistryToHaproxyMapping after = ServerMatcher.bind(
                 services, backend -> Optional.of(InetAddress.ofLiteral("10.0.0.7")), actual(), before);
@@ -208,7 +211,8 @@ class ServerMatcherTest {
     @Test
     void aServerOfTheSameNameInAnotherBackendIsNotTheOneThatItHad() {
         haproxy("pool", "one", "10.9.9.9", 9);
-        RegistryToHaproxyMapping before = new RegistryToHaproxyMapping(Map.of(), Map.of(id("pool", "node", 80), new ServerRef("old", "one")));
+        RegistryToHaproxyMapping before =
+                new RegistryToHaproxyMapping(Map.of(), Map.of(id("pool", "node", 80), new ServerRef("old", "one")));
 
         RegistryToHaproxyMapping binding = ServerMatcher.bind(
                 Plans.service("pool").ready("node", 80).registry(), ServerMatcher::literal, actual(), before);

@@ -46,7 +46,8 @@ class HaproxyServerReportFactoryTest {
                                 "server one 127.0.0.1:" + server.getLocalPort() + " check inter 300ms")
                         .frontend("in", "redis")
                         .start()) {
-            HaproxyServerReport between = new HaproxyServerReportFactory(when(haproxy, ref, "L7TOUT"), HaproxyCheckTimings.NONE)
+            HaproxyServerReport between = new HaproxyServerReportFactory(
+                            when(haproxy, ref, "L7TOUT"), HaproxyCheckTimings.NONE)
                     .of(ref, Optional.empty())
                     .orElseThrow();
 

@@ -12,8 +12,8 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
-import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -65,7 +65,10 @@ public final class DrivenHaproxy implements AutoCloseable {
 
     /** Returns an applier that reads no haproxy.cfg, and does not follow up on sessions after a switch. */
     public static HaproxyPlanApplier applier(
-            RuntimeSocket socket, EventSink events, ReconcileMetricsListener listener, HaproxyPlanApplier.FirstMeeting meeting) {
+            RuntimeSocket socket,
+            EventSink events,
+            ReconcileMetricsListener listener,
+            HaproxyPlanApplier.FirstMeeting meeting) {
         return applier(socket, PreviousRunOverrides.NONE, events, listener, meeting, ClockAndSleeper.SYSTEM);
     }
 

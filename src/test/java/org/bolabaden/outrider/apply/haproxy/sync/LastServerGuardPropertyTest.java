@@ -30,12 +30,12 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.ServerStateChangeOptions;
-import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.bolabaden.outrider.plan.ServerPlans;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServicePlan;
 
 /**
@@ -97,7 +97,10 @@ class LastServerGuardPropertyTest {
         for (int round = 0; round < 3; round++) {
             ActualState now = model.state();
             RegistryToHaproxyMapping binding = ServerMatcher.bind(
-                    List.of(TestBackends.service(backends)), ServerMatcher::literal, now, RegistryToHaproxyMapping.NONE);
+                    List.of(TestBackends.service(backends)),
+                    ServerMatcher::literal,
+                    now,
+                    RegistryToHaproxyMapping.NONE);
             ServerDiff.difference(
                             DesiredState.of(
                                     plan,

@@ -127,7 +127,8 @@ class NewServerOptionsResolverTest {
     }
 
     private static BackendServerLines servers(String configuration) {
-        return Objects.requireNonNull(BackendServerLines.byBackend(configuration).get("site"));
+        return Objects.requireNonNull(
+                BackendServerLines.byBackend(configuration).get("site"));
     }
 
     private static Map<String, Backend> registered(Plans plans) {

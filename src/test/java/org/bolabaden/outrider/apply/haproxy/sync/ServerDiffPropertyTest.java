@@ -178,7 +178,8 @@ class ServerDiffPropertyTest {
         List<Service> services = plan.services().values().stream()
                 .map(service -> service.service())
                 .toList();
-        RegistryToHaproxyMapping binding = ServerMatcher.bind(services, ServerMatcher::literal, actual, RegistryToHaproxyMapping.NONE);
+        RegistryToHaproxyMapping binding =
+                ServerMatcher.bind(services, ServerMatcher::literal, actual, RegistryToHaproxyMapping.NONE);
         return ServerDiff.difference(
                 DesiredState.of(
                         plan,

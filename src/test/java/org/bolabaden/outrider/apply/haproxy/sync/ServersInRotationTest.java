@@ -127,7 +127,8 @@ class ServersInRotationTest {
     void aProxyThatDoesNotAnswerServesNobody() {
         ServicePlan site = TWO.services().values().iterator().next();
 
-        BackendsReceivingTraffic.Served gone = new ServersInRotation(Optional.empty(), RegistryToHaproxyMapping.NONE, true).served(site);
+        BackendsReceivingTraffic.Served gone =
+                new ServersInRotation(Optional.empty(), RegistryToHaproxyMapping.NONE, true).served(site);
 
         assertThat(site.servers())
                 .noneMatch(gone::serving)
@@ -159,7 +160,9 @@ class ServersInRotationTest {
         List<Service> services =
                 plan.services().values().stream().map(ServicePlan::service).toList();
         return new ServersInRotation(
-                Optional.of(now), ServerMatcher.bind(services, ServerMatcher::literal, now, RegistryToHaproxyMapping.NONE), true);
+                Optional.of(now),
+                ServerMatcher.bind(services, ServerMatcher::literal, now, RegistryToHaproxyMapping.NONE),
+                true);
     }
 
     private List<String> serving(Plan plan) {

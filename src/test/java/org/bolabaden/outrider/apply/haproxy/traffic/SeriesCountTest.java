@@ -23,10 +23,10 @@ import org.bolabaden.outrider.apply.haproxy.sync.HaproxyStats;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.verdicts.BusyBackendChecks;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
-import org.bolabaden.outrider.health.verdicts.BusyBackendChecks;
 import org.bolabaden.outrider.health.verdicts.ReducedCheckFrequencyPolicy;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.Plan;
@@ -133,6 +133,8 @@ class SeriesCountTest {
         }
         WorkerInfo worker = WorkerInfo.parse("Name: HAProxy\nVersion: 2.6.12\nPid: 7\n");
         return new HaproxyStats(
-                new ActualState(worker, Map.of(), ofServers, ofBackends), new RegistryToHaproxyMapping(backends, servers), 0);
+                new ActualState(worker, Map.of(), ofServers, ofBackends),
+                new RegistryToHaproxyMapping(backends, servers),
+                0);
     }
 }

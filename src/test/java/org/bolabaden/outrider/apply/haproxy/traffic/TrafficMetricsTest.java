@@ -25,10 +25,10 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.TrafficTotals;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
-import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy;
-import org.bolabaden.outrider.apply.haproxy.sync.HaproxyStats;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyStats;
+import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.traffic.RequestMetrics;
@@ -71,7 +71,8 @@ class TrafficMetricsTest {
 
     private void drive(HaproxyProcess.Builder builder, Plan wanted) {
         haproxy = opened(builder.start());
-        applier = opened(DrivenHaproxy.applier(haproxy.runtime(), event -> {}, ReconcileMetricsListener.NONE, found -> 0));
+        applier = opened(
+                DrivenHaproxy.applier(haproxy.runtime(), event -> {}, ReconcileMetricsListener.NONE, found -> 0));
         requests = new HaproxyRequestCounter(haproxy.runtime(), applier);
         want(wanted);
         applier.start();
@@ -265,7 +266,8 @@ class TrafficMetricsTest {
                     web:edge,BACKEND,0,1,9,1,1,UP,1,1,http,20
                     web:local,BACKEND,0,1,9,0,1,UP,1,1,http,40
                     """));
-        RegistryToHaproxyMapping binding = new RegistryToHaproxyMapping(Map.of(new ServiceName("web"), "web"), Map.of());
+        RegistryToHaproxyMapping binding =
+                new RegistryToHaproxyMapping(Map.of(new ServiceName("web"), "web"), Map.of());
 
         String written = written(new TrafficMetrics(
                 () -> Optional.of(new HaproxyStats(state, binding, 0)),
@@ -290,7 +292,8 @@ class TrafficMetricsTest {
                 Map.of(),
                 Map.of(),
                 backends("# pxname,svname,stot,type,status,weight,bck\nweb,BACKEND,9,1,UP,1,1\n"));
-        RegistryToHaproxyMapping binding = new RegistryToHaproxyMapping(Map.of(new ServiceName("web"), "web"), Map.of());
+        RegistryToHaproxyMapping binding =
+                new RegistryToHaproxyMapping(Map.of(new ServiceName("web"), "web"), Map.of());
 
         assertThat(written(new TrafficMetrics(
                         () -> Optional.of(new HaproxyStats(state, binding, 0)),

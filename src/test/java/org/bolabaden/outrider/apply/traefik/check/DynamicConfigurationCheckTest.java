@@ -114,7 +114,10 @@ class DynamicConfigurationCheckTest {
                     .append("a]\n");
         }
 
-        assertThat(problems(bomb.toString())).singleElement().asString().contains("a YAML alias counts as all the values");
+        assertThat(problems(bomb.toString()))
+                .singleElement()
+                .asString()
+                .contains("a YAML alias counts as all the values");
     }
 
     @Test

@@ -24,7 +24,9 @@ class VersionsTest {
     private static List<String> problems(String version, String text, List<String> validate, String input) {
         Template template = new Template(input, Path.of("traefik", "out.yaml"), validate, List.of());
         return new DynamicConfigurationCheck(
-                        () -> new TraefikVersionAndSyntax(TraefikVersion.parse(version).orElseThrow(), false), Set::of)
+                        () -> new TraefikVersionAndSyntax(
+                                TraefikVersion.parse(version).orElseThrow(), false),
+                        Set::of)
                 .problems(List.of(new CandidateConfigFile(template, Path.of("traefik", ".x"), text)));
     }
 

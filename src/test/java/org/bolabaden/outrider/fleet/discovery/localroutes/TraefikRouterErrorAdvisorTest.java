@@ -21,7 +21,8 @@ class TraefikRouterErrorAdvisorTest {
                 routers,
                 "[{name: app@docker, loadBalancer: {servers: [{url: 'http://app:8080'}]}}]",
                 "[{name: login@file, basicAuth: {}}]");
-        TraefikEntryPointNames visitors = new TraefikEntryPointNames(Optional.of("websecure"), Optional.of("web"), true, true);
+        TraefikEntryPointNames visitors =
+                new TraefikEntryPointNames(Optional.of("websecure"), Optional.of("web"), true, true);
         Map<String, List<String>> labelled = Map.of("traefik.http.services.store.", List.of("shop", "till"));
         return new TraefikRouterErrorAdvisor(
                         new NodeName("node1"), traefik, visitors, prefix -> labelled.getOrDefault(prefix, List.of()))

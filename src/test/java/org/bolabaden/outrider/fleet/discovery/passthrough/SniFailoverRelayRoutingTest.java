@@ -83,7 +83,8 @@ class SniFailoverRelayRoutingTest {
         assertThat(node.outcome().routers().tcp())
                 .filteredOn(router -> router.priority() > 10)
                 .singleElement()
-                .satisfies(router -> assertThat(router.rule()).endsWith("!ClientIP(`" + SniFailoverRelay.RETURNED + "`)"));
+                .satisfies(
+                        router -> assertThat(router.rule()).endsWith("!ClientIP(`" + SniFailoverRelay.RETURNED + "`)"));
 
         assertThat(node.lacksProofOf(SELF).router().owner()).isEmpty();
         assertThat(node.outcome().lasting().get(STORE)).contains("proxyProtocol.trustedIPs");

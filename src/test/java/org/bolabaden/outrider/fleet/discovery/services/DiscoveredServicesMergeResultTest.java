@@ -113,7 +113,8 @@ class DiscoveredServicesMergeResultTest {
         assertThat(shop.backends()).singleElement().satisfies(backend -> {
             Check.Http check = (Check.Http) backend.check();
             assertThat(check.request().path()).isEqualTo("/healthz");
-            assertThat(check.request().headers()).containsEntry(NodeForwardingHeaders.HEADER, NodeForwardingHeaders.LAST);
+            assertThat(check.request().headers())
+                    .containsEntry(NodeForwardingHeaders.HEADER, NodeForwardingHeaders.LAST);
             assertThat(check.expect().status()).isEqualTo(HttpStatusRanges.DEFAULT);
             assertThat(check.schedule().interval()).hasSeconds(5);
         });

@@ -158,7 +158,8 @@ class Http2ProberTest {
 
     @Test
     void settingsAndPingsAreAnswered() {
-        NextProberAction turn = hear(frame(SETTINGS, 0, 0), frame(PING, 0, 0, "12345678".getBytes(StandardCharsets.US_ASCII)));
+        NextProberAction turn =
+                hear(frame(SETTINGS, 0, 0), frame(PING, 0, 0, "12345678".getBytes(StandardCharsets.US_ASCII)));
         assertThat(turn).isInstanceOfSatisfying(NextProberAction.Say.class, say -> {
             ByteBuffer said = ByteBuffer.allocate(say.length());
             say.writeTo(said);

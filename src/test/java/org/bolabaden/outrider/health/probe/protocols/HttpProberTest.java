@@ -61,7 +61,8 @@ class HttpProberTest {
 
     @Test
     void switchingProtocolsIsAFinalAnswer() {
-        assertThat(verdict("HTTP/1.1 101 Switching\r\n\r\n", null)).isEqualTo(new NextProberAction.Failed(Kind.STATUS, "101"));
+        assertThat(verdict("HTTP/1.1 101 Switching\r\n\r\n", null))
+                .isEqualTo(new NextProberAction.Failed(Kind.STATUS, "101"));
     }
 
     @Test

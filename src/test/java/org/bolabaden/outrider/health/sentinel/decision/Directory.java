@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
-import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Where sentinels are reached, and what they answer there: the truth, or what a liar makes of it. */
@@ -94,7 +94,8 @@ final class Directory {
             flags.add(SentinelMasterReply.Flag.FAILOVER_IN_PROGRESS);
         }
         // SENTINEL MASTER gives the old address until the leader is done, at the new epoch already.
-        SentinelMasterReply view = new SentinelMasterReply(World.redisAt(sentinel.master()), new Epoch(sentinel.configEpoch()), flags);
+        SentinelMasterReply view =
+                new SentinelMasterReply(World.redisAt(sentinel.master()), new Epoch(sentinel.configEpoch()), flags);
         return new Answer(World.id(sentinel.id), view, others(sentinel.id));
     }
 
@@ -115,9 +116,11 @@ final class Directory {
                 others.put(id, place);
             }
         });
-        Set<SentinelMasterReply.Flag> flags = random.nextInt(4) == 0 ? Set.of(SentinelMasterReply.Flag.OBJECTIVELY_DOWN) : Set.of();
+        Set<SentinelMasterReply.Flag> flags =
+                random.nextInt(4) == 0 ? Set.of(SentinelMasterReply.Flag.OBJECTIVELY_DOWN) : Set.of();
         int primary = steady ? steadyPrimary : random.nextInt(schedule.redis());
-        SentinelMasterReply view = new SentinelMasterReply(World.redisAt(primary), new Epoch(invented(sentinel)), flags);
+        SentinelMasterReply view =
+                new SentinelMasterReply(World.redisAt(primary), new Epoch(invented(sentinel)), flags);
         return new Answer(pretended.getOrDefault(address, World.id(sentinel.id)), view, others);
     }
 

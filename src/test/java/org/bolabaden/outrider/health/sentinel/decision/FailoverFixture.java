@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
-import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** A follower of one master, told by a test what its sentinels and its Redis say, on a clock that the test moves. */
@@ -129,7 +129,11 @@ public final class FailoverFixture {
     }
 
     FailoverFixture says(
-            int sentinel, Endpoint primary, long epoch, Map<SentinelId, Endpoint> others, SentinelMasterReply.Flag... flags) {
+            int sentinel,
+            Endpoint primary,
+            long epoch,
+            Map<SentinelId, Endpoint> others,
+            SentinelMasterReply.Flag... flags) {
         return says(sentinel, place(sentinel), primary, epoch, others, flags);
     }
 

@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.health.sentinel.decision.FailoverInput.Named;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
-import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +33,8 @@ class FailoverInputTest {
 
     private final Map<SentinelId, Sentinel> heard = new HashMap<>();
 
-    private FailoverInputTest names(int number, Endpoint primary, long epoch, Instant since, SentinelMasterReply.Flag... flags) {
+    private FailoverInputTest names(
+            int number, Endpoint primary, long epoch, Instant since, SentinelMasterReply.Flag... flags) {
         SentinelMasterReply view = new SentinelMasterReply(primary, new Epoch(epoch), Set.of(flags));
         heard.put(
                 sentinel(number),

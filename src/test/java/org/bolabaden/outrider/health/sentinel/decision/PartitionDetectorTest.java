@@ -6,8 +6,8 @@ import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.OL
 
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

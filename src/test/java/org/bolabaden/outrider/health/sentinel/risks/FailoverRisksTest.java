@@ -18,11 +18,11 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
 import org.bolabaden.outrider.health.sentinel.replies.AttachedReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
-import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.PrimaryServerInfo;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelReplicaView;
 import org.bolabaden.outrider.health.sentinel.replies.WriteRefusalConditions;
 import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
@@ -284,7 +284,9 @@ class FailoverRisksTest {
 
     private static SentinelMasterReply failed() {
         return new SentinelMasterReply(
-                redis(1), Epoch.ZERO, Set.of(SentinelMasterReply.Flag.SUBJECTIVELY_DOWN, SentinelMasterReply.Flag.OBJECTIVELY_DOWN));
+                redis(1),
+                Epoch.ZERO,
+                Set.of(SentinelMasterReply.Flag.SUBJECTIVELY_DOWN, SentinelMasterReply.Flag.OBJECTIVELY_DOWN));
     }
 
     private List<String> causesAfter(int seconds) {
@@ -316,14 +318,20 @@ class FailoverRisksTest {
                 sentinel(1),
                 healthy(),
                 2,
-                peersOf(sentinel(1), new SentinelFailoverReadiness.Peer(id(3), new Endpoint("10.9.0.3", 26379), false)));
+                peersOf(
+                        sentinel(1),
+                        new SentinelFailoverReadiness.Peer(id(3), new Endpoint("10.9.0.3", 26379), false)));
 
         assertThat(readiness().risks()).isEmpty();
     }
 
     @Test
     void aFirewallBetweenTwoSentinelsIsNamed() {
-        says(sentinel(2), healthy(), 2, peersOf(sentinel(2), new SentinelFailoverReadiness.Peer(id(3), sentinel(3), true)));
+        says(
+                sentinel(2),
+                healthy(),
+                2,
+                peersOf(sentinel(2), new SentinelFailoverReadiness.Peer(id(3), sentinel(3), true)));
 
         assertOneRisk("10.8.0.2:26379 does not reach the Sentinel at 10.8.0.3:26379");
     }
@@ -353,7 +361,11 @@ class FailoverRisksTest {
 
     @Test
     void aRemovedSentinelStillRaisesTheMajority() {
-        says(sentinel(2), healthy(), 2, peersOf(sentinel(2), new SentinelFailoverReadiness.Peer(id(4), sentinel(4), true)));
+        says(
+                sentinel(2),
+                healthy(),
+                2,
+                peersOf(sentinel(2), new SentinelFailoverReadiness.Peer(id(4), sentinel(4), true)));
 
         assertOneRisk("counting 10.8.0.4:26379, it needs 3 votes", "'SENTINEL RESET cache'");
     }

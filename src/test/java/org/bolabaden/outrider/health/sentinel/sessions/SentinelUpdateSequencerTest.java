@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
-import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +21,8 @@ class SentinelUpdateSequencerTest {
     private static final SentinelId ID = new SentinelId("a".repeat(40));
     private static final SentinelId OTHER = new SentinelId("b".repeat(40));
     private static final Endpoint PLACE = new Endpoint("10.0.0.9", 26_379);
-    private static final SentinelMasterReply VIEW = new SentinelMasterReply(new Endpoint("10.0.0.1", 6_379), Epoch.ZERO, Set.of());
+    private static final SentinelMasterReply VIEW =
+            new SentinelMasterReply(new Endpoint("10.0.0.1", 6_379), Epoch.ZERO, Set.of());
     private static final SentinelEvent VOTE = new SentinelEvent.VoteForLeader(OTHER, new Epoch(1));
 
     private final List<SentinelUpdate> passed = new ArrayList<>();

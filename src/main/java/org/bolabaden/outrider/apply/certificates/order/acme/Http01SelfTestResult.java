@@ -84,7 +84,7 @@ public record Http01SelfTestResult(String name, List<InetAddress> addresses, Lis
                         + " else correct the name in DNS"
                 : "point the name in DNS only at nodes that run Outrider with certificates.email";
         return "this node's own test request"
-                            + " for the HTTP-01 challenge gets "
+                + " for the HTTP-01 challenge gets "
                 + (first.status() == 200 ? "another page" : first.status()) + " from "
                 + where + (first.redirected() ? ", which redirects to HTTPS: " : ": ") + obstacle.orElse(remedy);
     }

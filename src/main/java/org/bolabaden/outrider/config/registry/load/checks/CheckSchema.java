@@ -92,7 +92,8 @@ public final class CheckSchema {
         if (written.size() > Check.Several.MAX) {
             fields.error(key, "too many checks, expected at most " + Check.Several.MAX);
         }
-        List<DeclaredHealthCheck> parts = written.stream().limit(Check.Several.MAX).toList();
+        List<DeclaredHealthCheck> parts =
+                written.stream().limit(Check.Several.MAX).toList();
         return parts.isEmpty() ? Optional.empty() : Optional.of(new DeclaredHealthCheck.Parts(mode, parts));
     }
 }

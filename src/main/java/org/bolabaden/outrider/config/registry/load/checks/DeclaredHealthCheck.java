@@ -18,7 +18,8 @@ import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
  * @param parts the checks that it combines; empty for a single check
  */
 public record DeclaredHealthCheck(Optional<CheckKind> kind, DecodedValueLookup written, Optional<Parts> parts) {
-    public static final DeclaredHealthCheck NOTHING = new DeclaredHealthCheck(Optional.empty(), DecodedValueLookup.NONE, Optional.empty());
+    public static final DeclaredHealthCheck NOTHING =
+            new DeclaredHealthCheck(Optional.empty(), DecodedValueLookup.NONE, Optional.empty());
 
     /**
      * The checks that are combined under {@code all:} or {@code any:}.

@@ -13,8 +13,8 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.DuplicateNameChecker;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
-import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
+import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /** Reports mistakes in {@code depends_on}: unknown names, a service that depends on itself, cycles. */
@@ -69,8 +69,8 @@ final class DependsOnValidator {
             enter(root, path, open, done);
             while (!path.isEmpty()) {
                 ServiceName here = path.getLast();
-                Iterator<ValueWithPosition<ServiceName>> left =
-                        open.getOrDefault(here, List.<ValueWithPosition<ServiceName>>of().iterator());
+                Iterator<ValueWithPosition<ServiceName>> left = open.getOrDefault(
+                        here, List.<ValueWithPosition<ServiceName>>of().iterator());
                 if (!left.hasNext()) {
                     path.removeLast();
                     open.remove(here);

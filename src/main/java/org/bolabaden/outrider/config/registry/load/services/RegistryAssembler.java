@@ -216,12 +216,16 @@ public final class RegistryAssembler {
         return new Service(
                 service.name().value(),
                 service.section(),
-                keys.list(ServiceSchema.ALIASES).stream().map(ValueWithPosition::value).toList(),
+                keys.list(ServiceSchema.ALIASES).stream()
+                        .map(ValueWithPosition::value)
+                        .toList(),
                 service.boundPort(),
                 keys.value(ServiceSchema.BALANCE),
                 keys.get(ServiceSchema.CACHE),
                 new PrimarySettingsResolver(lookup, mistakes).source(keys, check, backends),
-                keys.list(ServiceSchema.DEPENDS_ON).stream().map(ValueWithPosition::value).toList(),
+                keys.list(ServiceSchema.DEPENDS_ON).stream()
+                        .map(ValueWithPosition::value)
+                        .toList(),
                 keys.list(MaintenanceSchema.KEY),
                 backends,
                 Optional.empty(),
@@ -237,7 +241,8 @@ public final class RegistryAssembler {
 
     private Check check(RawService service, NodeLookup lookup) {
         DeclaredHealthCheck own = service.keys().get(ServiceSchema.CHECK).orElse(DeclaredHealthCheck.NOTHING);
-        DeclaredHealthCheck all = RegistrySchema.inherited(defaults, service.section()).under(own);
+        DeclaredHealthCheck all =
+                RegistrySchema.inherited(defaults, service.section()).under(own);
         CheckKind kind = all.kind().orElse(CheckKinds.of(service.section()));
         if (own.kind().isEmpty()) {
             own.refuseUnfit(kind, mistakes);

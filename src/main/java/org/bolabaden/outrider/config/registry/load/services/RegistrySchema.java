@@ -18,9 +18,9 @@ import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 
 /** Describes services.yaml, and the files that it includes. */
 public final class RegistrySchema {
@@ -131,12 +131,14 @@ public final class RegistrySchema {
         return Optional.of(new RawRegistry(fields, List.copyOf(services)));
     }
 
-    private static RawService service(ServicesYamlSection section, DictionarySchema.Row<String, DecodedValueLookup> row) {
+    private static RawService service(
+            ServicesYamlSection section, DictionarySchema.Row<String, DecodedValueLookup> row) {
         ValueWithPosition<String> name = row.name();
         // A wildcard cannot be a name in HAProxy, a metric or a URL. So it becomes the service's host, and the service
         // is named after an example host that matches it.
         DecodedValueLookup keys = name.value().contains("*")
-                ? DecodedValueLookup.of(SiteSchema.HOSTS, new ValueWithPosition<>(List.of(name), name.place(), name.path()))
+                ? DecodedValueLookup.of(
+                                SiteSchema.HOSTS, new ValueWithPosition<>(List.of(name), name.place(), name.path()))
                         .under(row.value())
                 : row.value().detached();
         return new RawService(

@@ -65,7 +65,8 @@ final class ServiceOverlapValidator {
      * @param partly the names of services that do not serve the whole host of the same name
      */
     private void claimHosts(RawService service, Set<String> partly) {
-        BiConsumer<String, ValueWithPosition<?>> whole = (host, by) -> (partly.contains(host) ? hosts : names).claim(host, by);
+        BiConsumer<String, ValueWithPosition<?>> whole =
+                (host, by) -> (partly.contains(host) ? hosts : names).claim(host, by);
         DecodedValueLookup keys = service.keys();
         Stream.concat(keys.list(SiteSchema.HOSTS).stream(), keys.list(ServiceSchema.ALIASES).stream())
                 .forEach(host -> {

@@ -19,9 +19,9 @@ import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
-import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
+import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.support.observe.AlarmType;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 import org.bolabaden.outrider.support.observe.Event.Level;
@@ -98,24 +98,25 @@ final class NotifySchema {
             "The maximum number of messages per hour; further ones are combined into one. Alerts for a site or node"
                     + " that is down are exempt.");
 
-    private static final FixedKeyMappingSchema<ValueWithPosition<NotificationReceiver>> RECEIVER = FixedKeyMappingSchema.checked(
-                    "a mapping such as {ntfy: {url: \"https://ntfy.sh/TOPIC\"}}",
-                    Stream.of(
-                                    List.of(NAME),
-                                    TARGETS,
-                                    List.of(
-                                            CA,
-                                            MIN_LEVEL,
-                                            EVENTS,
-                                            SERVICES,
-                                            ALERT_AFTER,
-                                            GROUP_FOR,
-                                            REPEAT_AFTER,
-                                            MOST_PER_HOUR))
-                            .<Key<?>>flatMap(List::stream)
-                            .toList(),
-                    NotifySchema::build)
-            .eitherOf(TARGETS.stream().map(List::<Key<?>>of).toList());
+    private static final FixedKeyMappingSchema<ValueWithPosition<NotificationReceiver>> RECEIVER =
+            FixedKeyMappingSchema.checked(
+                            "a mapping such as {ntfy: {url: \"https://ntfy.sh/TOPIC\"}}",
+                            Stream.of(
+                                            List.of(NAME),
+                                            TARGETS,
+                                            List.of(
+                                                    CA,
+                                                    MIN_LEVEL,
+                                                    EVENTS,
+                                                    SERVICES,
+                                                    ALERT_AFTER,
+                                                    GROUP_FOR,
+                                                    REPEAT_AFTER,
+                                                    MOST_PER_HOUR))
+                                    .<Key<?>>flatMap(List::stream)
+                                    .toList(),
+                            NotifySchema::build)
+                    .eitherOf(TARGETS.stream().map(List::<Key<?>>of).toList());
 
     static final Schema<List<NotificationReceiver>> FORM =
             new ListSchema<>(RECEIVER, 0, "a list of receivers").then(NotifySchema::distinct);
@@ -185,6 +186,7 @@ final class NotifySchema {
                                         + ConfigExcerptRedactor.name(
                                                 second.value().name())
                                         + " too, expected a 'name' of its own"));
-        return Optional.of(written.value().stream().map(ValueWithPosition::value).toList());
+        return Optional.of(
+                written.value().stream().map(ValueWithPosition::value).toList());
     }
 }

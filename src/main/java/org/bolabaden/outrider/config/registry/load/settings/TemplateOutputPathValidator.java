@@ -65,7 +65,9 @@ public final class TemplateOutputPathValidator {
 
     private static Optional<ValueWithPosition<Path>> path(Yaml mapping, String key) {
         return value(mapping, key) instanceof Yaml.Scalar text
-                ? FilePathSchemas.WRITTEN.parse(text.text()).map(path -> new ValueWithPosition<>(path, text.place(), key))
+                ? FilePathSchemas.WRITTEN
+                        .parse(text.text())
+                        .map(path -> new ValueWithPosition<>(path, text.place(), key))
                 : Optional.empty();
     }
 

@@ -40,6 +40,8 @@ public final class ApiListenAddressWarning {
     }
 
     private static boolean isLoopback(String host) {
-        return HostName.isAddress(host) ? InetAddress.ofLiteral(host).isLoopbackAddress() : LoopbackHostMatcher.has(host);
+        return HostName.isAddress(host)
+                ? InetAddress.ofLiteral(host).isLoopbackAddress()
+                : LoopbackHostMatcher.has(host);
     }
 }

@@ -116,7 +116,9 @@ public final class InsecureAccessWarnings {
 
     private boolean isReachedByOthers() {
         String host = settings.api().listen().host();
-        return HostName.isAddress(host) ? !InetAddress.ofLiteral(host).isLoopbackAddress() : !LoopbackHostMatcher.has(host);
+        return HostName.isAddress(host)
+                ? !InetAddress.ofLiteral(host).isLoopbackAddress()
+                : !LoopbackHostMatcher.has(host);
     }
 
     /**

@@ -78,7 +78,8 @@ class InsecureAccessWarningsTest {
         ConfigurationFiles files = new ConfigurationFiles(directory)
                 .with("watcher.yaml", "api: {token_file: /srv/secrets/token}", "state_dir: /srv/state")
                 .with("services.yaml", "version: 1");
-        UnsafeFileWriteAccess open = new UnsafeFileWriteAccess(Path.of("/srv"), "everybody on this machine", "chmod o-w /srv");
+        UnsafeFileWriteAccess open =
+                new UnsafeFileWriteAccess(Path.of("/srv"), "everybody on this machine", "chmod o-w /srv");
 
         List<String> lines = InsecureAccessWarnings.ofFiles(
                 files.read().settings(),
