@@ -65,7 +65,7 @@ class ServerStateRuleTest {
                         .up(Situation.local("here"))
                         .server(ONE)
                         .reason())
-                .startsWith("ejected, stands by");
+                .startsWith("ejected, kept as a backup");
     }
 
     @Test

@@ -232,7 +232,7 @@ class Rfc2136ZoneTest {
         settle(name, "node1", "203.0.113.1");
         settle(name, "node2", "203.0.113.2");
 
-        assertThat(before.getFirst().plan().reason()).contains("leads to 203.0.113.1");
+        assertThat(before.getFirst().plan().reason()).contains("resolves to 203.0.113.1");
         assertThat(zone().records(List.of(name)))
                 .extracting(record -> record.ttl() + " " + record.mark().text())
                 .containsExactlyInAnyOrder("3600 outrider node=node1 preserve", "3600 outrider node=node2 preserve");

@@ -60,7 +60,7 @@ class HaproxyMergedRequestsTest {
     @Test
     void theRulesOfBothPortsAreNamedIfNeitherServes() throws Exception {
         assertThat(ports("http-request deny", "http-request return status 200"))
-                .contains("line 9 (http-request deny) refuses", "line 12 (http-request return) has HAProxy answer")
+                .contains("line 9 (http-request deny) refuses", "line 12 (http-request return) tells HAProxy to answer")
                 .doesNotContain("backends:");
     }
 
