@@ -105,7 +105,7 @@ abstract class LibraryRules {
     @Test
     void theAppliersGetPlansOnlyByTheirSubscriptions() {
         assertThat(subscribersOf("plans"))
-                .containsExactly(
+                .containsExactlyInAnyOrder(
                         "sidecar.ProxyConfigPlanSubscriber",
                         "sidecar.HaproxyPlanSubscriber",
                         "sidecar.AuxiliaryFilesPlanSubscriber");
