@@ -72,6 +72,12 @@ public record PassthroughRouters(
         return written(templates).contains(TO);
     }
 
+    /** Returns true if the file that Traefik has loaded passes connections to another node. */
+    public static boolean passesOn(TraefikApi api) throws IOException {
+        return api.entries("tcp/services", api.pages("tcp/services", TO)).stream()
+                .anyMatch(service -> service.path("name").asText().startsWith(TO));
+    }
+
     /** Returns the loopback addresses to which the file in Traefik's directory passes connections. */
     public static Set<Endpoint> relays(List<NodeSettings.Template> templates) throws IOException {
         return RELAY.matcher(written(templates))

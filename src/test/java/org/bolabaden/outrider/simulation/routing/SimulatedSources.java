@@ -25,6 +25,7 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
+import org.bolabaden.outrider.fleet.discovery.passthrough.UnleasedRouters;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
@@ -70,7 +71,7 @@ final class SimulatedSources {
     private Map<NodeName, Instant> dead;
     private PassthroughPortProber.Results ports;
     private OptionalLong loaded = OptionalLong.empty();
-    private boolean purging;
+    private UnleasedRouters unleased;
     private List<NodeName> answering;
 
     SimulatedSources(Machine machine, SimulatedFleet fleet) {
@@ -80,8 +81,7 @@ final class SimulatedSources {
         this.answering = fleet.peersOf(machine).stream().map(peer -> peer.name).toList();
         this.dead = machine.state.routing.owners().dead();
         this.ports = new PassthroughPortProber.Results(machine.state.leases.proven(), Set.of());
-        this.purging = machine.state.leases.leases().serial() == 0
-                && machine.written.passesTo().isPresent();
+        this.unleased = UnleasedRouters.atStart(machine.state.leases.leases(), machine.written.passesTo().isPresent());
     }
 
     FleetRoutingInput facts(Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked) {
@@ -92,7 +92,7 @@ final class SimulatedSources {
                 peers(),
                 new FleetRoutingInput.LinkFacts(machine.state.hops, NodeLinkReport.WHOLE, dead),
                 new PassthroughObservedState(
-                        machine.state.leases, loaded, purging, ports, Set.of(), Set.of(), List.of()),
+                        machine.state.leases, loaded, unleased, ports, Set.of(), Set.of(), List.of()),
                 heard.values().stream()
                         .map(report -> report.drains().drains())
                         .reduce(machine.state.drains, Drains::and),
@@ -180,15 +180,21 @@ final class SimulatedSources {
 
     /** Asks Traefik which version of the passed routers it has loaded, as {@code PassthroughStateCollector} does. */
     boolean askTraefik() {
-        if (!purging && machine.state.leases.leases().ending().isEmpty()) {
+        if (unleased == UnleasedRouters.UNKNOWN) {
+            unleased = machine.inTraefik().passesTo().isPresent() ? UnleasedRouters.PRESENT : UnleasedRouters.NONE;
+            return true;
+        }
+        if (unleased == UnleasedRouters.NONE && machine.state.leases.leases().ending().isEmpty()) {
             return false;
         }
-        List<Object> before = List.of(loaded, purging);
+        List<Object> before = List.of(loaded, unleased);
         ProxyDirectory asked =
                 fleet.has(PlantedFault.ENDS_LEASES_BEFORE_TRAEFIK_HAS_LOADED) ? machine.written : machine.inTraefik();
         loaded = asked.passed().stream().mapToLong(PassthroughRouters::mark).findFirst();
-        purging = purging && (machine.written.passesTo().isPresent() || loaded.isPresent());
-        return !before.equals(List.<Object>of(loaded, purging));
+        if (machine.written.passesTo().isEmpty() && loaded.isEmpty()) {
+            unleased = UnleasedRouters.NONE;
+        }
+        return !before.equals(List.<Object>of(loaded, unleased));
     }
 
     boolean readDocker() {

@@ -28,6 +28,16 @@ class StalledProxiesTest {
                 event(Kind.ELEVEN_MINUTES_PASS));
     }
 
+    @Test
+    void aNodeThatLosesItsStateClosesNoLoopWithARouterThatOnlyItsTraefikStillHas() {
+        assertNoRuleBreaks(
+                start(Image.TCP_OPEN),
+                event(Kind.FLEET_RESTS),
+                new RoutingEvent(Kind.CONTAINER_MOVES_TO_STALLED_PROXIES, 0, 0, Image.OPEN, 1),
+                new RoutingEvent(Kind.OUTRIDER_LOSES_STATE, 1, 0, Image.OPEN, 1),
+                event(Kind.ELEVEN_MINUTES_PASS));
+    }
+
     private static void assertNoRuleBreaks(RoutingEvent... events) {
         RoutingSimulation.Run run =
                 RoutingSimulation.run(new RoutingSchedule(1, 3, true, List.of(events)), Optional.empty());

@@ -11,7 +11,6 @@ import org.bolabaden.outrider.support.names.Endpoint;
  *
  * @param stored what is on the disk; no lease is reported or used before it is there
  * @param loaded the version of the router file that Traefik has loaded; empty if none was seen
- * @param purging true while Traefik may have routers whose leases were lost. They could form a loop, so no lease is granted
  * @param portTests the results of the connection tests to the owners
  * @param down this node's containers that have stopped taking connections
  * @param listening the relays' addresses at which HAProxy takes connections
@@ -20,7 +19,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 public record PassthroughObservedState(
         PassthroughStateFile.Content stored,
         OptionalLong loaded,
-        boolean purging,
+        UnleasedRouters unleased,
         PassthroughPortProber.Results portTests,
         Set<Endpoint> down,
         Set<Endpoint> listening,
@@ -30,7 +29,7 @@ public record PassthroughObservedState(
     public static final PassthroughObservedState NONE = new PassthroughObservedState(
             PassthroughStateFile.Content.NOTHING,
             OptionalLong.empty(),
-            false,
+            UnleasedRouters.NONE,
             new PassthroughPortProber.Results(Set.of(), Set.of()),
             Set.of(),
             Set.of(),

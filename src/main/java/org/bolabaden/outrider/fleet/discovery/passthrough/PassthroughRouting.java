@@ -37,7 +37,7 @@ public final class PassthroughRouting {
         this.facts = facts;
         this.offers = new PassthroughAdvertisement(claims, stopped, stored);
         this.plan = local.map(own -> new PassthroughPlan(own, claims, fleet));
-        Optional<PassthroughPlan> acting = facts.purging() ? Optional.empty() : plan;
+        Optional<PassthroughPlan> acting = facts.unleased() == UnleasedRouters.PRESENT ? Optional.empty() : plan;
         this.outcome = acting.map(known -> known.outcome(stored, facts.portTests(), facts.listening()));
         this.relays = fleet.relays().all().stream()
                 .map(relay -> new SniFailoverRelay(
@@ -47,7 +47,8 @@ public final class PassthroughRouting {
         long loaded = local.filter(LocalSniClaims::writesRouters).isPresent()
                 ? facts.loaded().orElse(UNSEEN)
                 : stored.retired();
-        this.toStore = acting.map(known -> new PassthroughStateFile.Content(
+        Optional<PassthroughPlan> leasing = facts.unleased() == UnleasedRouters.NONE ? plan : Optional.empty();
+        this.toStore = leasing.map(known -> new PassthroughStateFile.Content(
                         stored.next(known.input(loaded), now), facts.portTests().trusting()))
                 .orElse(facts.stored());
     }

@@ -28,7 +28,7 @@ public final class PassthroughStateCollector implements AutoCloseable {
 
     private volatile PassthroughStateFile.Content stored;
     private volatile OptionalLong loaded = OptionalLong.empty();
-    private volatile boolean purging;
+    private volatile UnleasedRouters unleased;
     private volatile List<UnsharedTcpRouter> udp = List.of();
 
     // Only the poller's thread uses this field.
@@ -38,8 +38,8 @@ public final class PassthroughStateCollector implements AutoCloseable {
     private Optional<PassthroughPlan> tested = Optional.empty();
 
     /**
-     * Starts with the leases of an earlier process. If they are lost while Traefik's directory has routers for them, those routers are
-     * purged first.
+     * Starts with the leases of an earlier process. If they are lost while Traefik or its directory has routers for them, those
+     * routers are purged first.
      *
      * @param changed is run when the facts have changed
      */
@@ -57,7 +57,7 @@ public final class PassthroughStateCollector implements AutoCloseable {
         this.stored = disk.read();
         this.checks =
                 new PassthroughConnectivityProber(stored.proven(), relaysInUse(templates), edges, changed, events);
-        this.purging = stored.leases().serial() == 0 && passesOn(templates);
+        this.unleased = UnleasedRouters.atStart(stored.leases(), passesOn(templates));
     }
 
     /** Returns true if Traefik's directory has routers that pass connections on. Traefik cannot load a file that Outrider cannot read. */
@@ -81,7 +81,7 @@ public final class PassthroughStateCollector implements AutoCloseable {
     /** Returns the present facts. Never blocks. */
     public PassthroughObservedState facts() {
         return new PassthroughObservedState(
-                stored, loaded, purging, checks.portTests(), checks.down(), checks.listening(), udp);
+                stored, loaded, unleased, checks.portTests(), checks.down(), checks.listening(), udp);
     }
 
     /** Has the decision's connections tested, and saves its leases. Returns true if other leases are on the disk now. */
@@ -101,12 +101,12 @@ public final class PassthroughStateCollector implements AutoCloseable {
 
     /** Takes the lost leases back from their owners, so that the routers for them need not be purged. */
     public void recall(PassthroughRouting decided, Instant now) {
-        if (purging) {
+        if (unleased == UnleasedRouters.PRESENT) {
             decided.recalled(now)
                     .filter(content -> kept.write(() -> disk.write(content)))
                     .ifPresent(content -> {
                         stored = content;
-                        purging = false;
+                        unleased = UnleasedRouters.NONE;
                     });
         }
     }
@@ -122,11 +122,16 @@ public final class PassthroughStateCollector implements AutoCloseable {
      */
     public void ask(TraefikApi api) {
         try {
+            if (unleased == UnleasedRouters.UNKNOWN) {
+                unleased = PassthroughRouters.passesOn(api) ? UnleasedRouters.PRESENT : UnleasedRouters.NONE;
+                changed.run();
+            }
+            boolean purging = unleased == UnleasedRouters.PRESENT;
             if (purging || !stored.leases().ending().isEmpty()) {
                 boolean inDirectory = purging && passesOn(templates);
                 loaded = PassthroughRouters.mark(api);
                 if (!inDirectory && loaded.isEmpty()) {
-                    purging = false;
+                    unleased = UnleasedRouters.NONE;
                 }
                 changed.run();
             }

@@ -29,8 +29,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * </ol>
  *
  * <p>Nothing here expires, and a report that is late or repeated does no harm. Each state is on the disk before it is
- * reported or used. A node that loses its state directory may lengthen a chain. It can close a loop if its
- * Traefik still has a router that is no longer in the file.
+ * reported or used. A node that loses its state directory may lengthen a chain, but it closes no loop
+ * ({@link UnleasedRouters}).
  *
  * @param serial grows with each change; it starts from the clock, so that no id returns after the state is lost
  * @param asked the leases that this node wants
