@@ -77,7 +77,7 @@ final class SlowBackendStep {
         Evidence evidence = wait.forValue(
                 "the event weight_changed, and a metric with HAProxy's weight",
                 () -> weights().filter(Weights::hasFallen).flatMap(now -> evidenceOf(now, since)));
-        tell.accept("Its weight in HAProxy fell after %s. After %s, %s and %s have %s in place of %s."
+        tell.accept("Its weight in HAProxy fell after %s. After %s, the weights of %s and %s are %s instead of %s."
                 .formatted(
                         Tour.seconds(began, fell),
                         Tour.seconds(began, System.nanoTime()),

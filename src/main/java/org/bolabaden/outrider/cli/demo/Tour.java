@@ -115,7 +115,7 @@ final class Tour {
                     .formatted(old.name(), DemoRedis.DOWN_AFTER.toSeconds()));
             long began = kill(old.job(DemoRedis.NAME), clients);
             long moved = wait.forValue("the writes to reach the new primary", clients::steadySince);
-            tell("%s takes all writes after %s. %s Confirmed writes lost: %d."
+            tell("%s takes all writes after %s. Until then %s Acknowledged writes lost: %d."
                     .formatted(
                             clients.servers(), seconds(began, moved), clients.failures("writes"), redis.lostWrites()));
         }
