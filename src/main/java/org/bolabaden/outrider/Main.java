@@ -3,7 +3,7 @@ package org.bolabaden.outrider;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import org.bolabaden.outrider.cli.ArgumentEncodingFix;
 import org.bolabaden.outrider.cli.CommandLineInterface;
-import org.bolabaden.outrider.config.registry.MachineName;
+import org.bolabaden.outrider.config.registry.LocalHostnameReader;
 import org.bolabaden.outrider.support.names.JdkDnsCacheDisabler;
 import org.bolabaden.outrider.support.tls.PemFiles;
 
@@ -14,7 +14,7 @@ public final class Main {
 
     /** Runs one command and exits with its exit code. Without a command, it runs the sidecar. */
     public static void main(String... args) {
-        JdkDnsCacheDisabler.switchOff(MachineName.read().value());
+        JdkDnsCacheDisabler.switchOff(LocalHostnameReader.read().value());
         PemFiles.skipKeyDerivation();
         System.exit(CommandLineInterface.execute(ArgumentEncodingFix.asTyped(args)));
     }

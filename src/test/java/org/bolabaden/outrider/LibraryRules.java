@@ -71,7 +71,7 @@ abstract class LibraryRules {
     @Test
     void theVertxRedisClientRunsEverySessionAndOnlyBehindItsGuard() {
         assertThat(callersOf("io.vertx.redis.client.Redis", "createClient"))
-                .containsExactly("support.redis.ReplyLimitedClientFactory");
+                .containsExactly("support.redis.ReplySizeLimitedClientFactory");
         assertThat(callersOf("io.vertx.redis.client.RedisConnection", "send"))
                 .containsExactly("support.redis.RedisConnection");
         assertThat(usersOf(ROOT + "support.redis.RedisConnection"))
@@ -111,7 +111,7 @@ abstract class LibraryRules {
                         "sidecar.AuxiliaryFilesPlanSubscriber");
         assertThat(callersOf(ROOT + "apply.haproxy.sync.HaproxyPlanApplier", "submit"))
                 .containsExactly("sidecar.HaproxyPlanSubscriber");
-        assertThat(callersOf(ROOT + "apply.render.OutputStage", "submit"))
+        assertThat(callersOf(ROOT + "apply.render.ConfigFileUpdateLoop", "submit"))
                 .containsExactly("sidecar.ProxyConfigPlanSubscriber");
         assertThat(callersOf(ROOT + "apply.proxyfiles.RouterAndCertificateWriter", "follow"))
                 .containsExactly("sidecar.AuxiliaryFilesPlanSubscriber");

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.health.verdicts.BusyBackendChecks;
+import org.bolabaden.outrider.health.verdicts.BusyOrDeadProber;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -86,7 +86,7 @@ public final class FleetSimulation {
                     change -> changed(change.after().status()),
                     new NobodyElsewhere(),
                     (id, settled) ->
-                            byStore ? duties[number].seldom(id).filter(seldom -> agree(settled)) : Optional.empty(),BusyBackendChecks.NONE);
+                            byStore ? duties[number].seldom(id).filter(seldom -> agree(settled)) : Optional.empty(),BusyOrDeadProber.NONE);
             board.replace(List.of(backend));
         }
 

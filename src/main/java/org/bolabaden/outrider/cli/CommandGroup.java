@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.cli;
 
 import java.util.List;
-import org.bolabaden.outrider.cli.change.ForgetCommand;
+import org.bolabaden.outrider.cli.change.ForgetServiceCommand;
 import org.bolabaden.outrider.cli.change.ForgetPrimaryCommand;
 import org.bolabaden.outrider.cli.change.RedeployCommand;
 import org.bolabaden.outrider.cli.change.RenderCommand;
@@ -25,7 +25,7 @@ import org.bolabaden.outrider.cli.inspect.ObservedCommand;
 import org.bolabaden.outrider.cli.inspect.PeersCommand;
 import org.bolabaden.outrider.cli.inspect.ProbeCommand;
 import org.bolabaden.outrider.cli.inspect.SimulateCommand;
-import org.bolabaden.outrider.cli.nodes.HostScriptCommand;
+import org.bolabaden.outrider.cli.nodes.HostOnlyPlaceholderCommand;
 import org.bolabaden.outrider.cli.nodes.NodeCommand;
 import org.bolabaden.outrider.cli.reference.CompletionCommand;
 import org.bolabaden.outrider.cli.reference.SchemaCommand;
@@ -72,17 +72,17 @@ record CommandGroup(String heading, List<Class<?>> commands) {
                     RenderCommand.class,
                     RollbackCommand.class,
                     RedeployCommand.class,
-                    ForgetCommand.class,
+                    ForgetServiceCommand.class,
                     ForgetPrimaryCommand.class),
             of("Certificates, DNS and notifications", CertificatesCommand.class, DnsCommand.class, NotifyCommand.class),
             of(
                     "Installed nodes",
                     NodeCommand.class,
-                    HostScriptCommand.Apply.class,
-                    HostScriptCommand.Upgrade.class,
-                    HostScriptCommand.Backup.class,
-                    HostScriptCommand.Restore.class,
-                    HostScriptCommand.Uninstall.class),
+                    HostOnlyPlaceholderCommand.Apply.class,
+                    HostOnlyPlaceholderCommand.Upgrade.class,
+                    HostOnlyPlaceholderCommand.Backup.class,
+                    HostOnlyPlaceholderCommand.Restore.class,
+                    HostOnlyPlaceholderCommand.Uninstall.class),
             of("Reference", SchemaCommand.class, TemplateCommand.class, CompletionCommand.class, VersionCommand.class));
 
     private static CommandGroup of(String heading, Class<?>... commands) {

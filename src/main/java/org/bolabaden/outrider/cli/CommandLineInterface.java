@@ -8,7 +8,7 @@ import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.command.GettingStartedHint;
 import org.bolabaden.outrider.cli.terminal.SanitizedCommandOutput;
-import org.bolabaden.outrider.cli.terminal.TrustedAnsiCodes;
+import org.bolabaden.outrider.cli.terminal.AnsiInjectionGuard;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.observe.LibraryLogEventBridge;
@@ -24,7 +24,7 @@ public final class CommandLineInterface {
         LibraryLogEventBridge.silence();
         OutriderCommand root = new OutriderCommand();
         CommandLine line = root.line(args);
-        TrustedAnsiCodes codes = TrustedAnsiCodes.secret();
+        AnsiInjectionGuard codes = AnsiInjectionGuard.secret();
         line.setOut(new SanitizedCommandOutput(System.out, codes));
         line.setErr(new SanitizedCommandOutput(System.err, codes));
         Help.colour(line, codes);

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.bolabaden.outrider.cli.terminal.TrustedAnsiCodes;
+import org.bolabaden.outrider.cli.terminal.AnsiInjectionGuard;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Column;
 import picocli.CommandLine.Help.TextTable;
@@ -51,7 +51,7 @@ final class Help {
     }
 
     /** Marks picocli's colours as Outrider's own, so that they are not escaped. */
-    static void colour(CommandLine line, TrustedAnsiCodes codes) {
+    static void colour(CommandLine line, AnsiInjectionGuard codes) {
         Map<String, IHelpSectionRenderer> sections = new LinkedHashMap<>();
         line.getHelpSectionMap()
                 .forEach((name, section) -> sections.put(name, help -> codes.own(section.render(help))));
@@ -59,7 +59,7 @@ final class Help {
         line.setParameterExceptionHandler((wrong, arguments) -> explain(wrong, codes));
     }
 
-    private static int explain(ParameterException wrong, TrustedAnsiCodes codes) {
+    private static int explain(ParameterException wrong, AnsiInjectionGuard codes) {
         CommandLine command = wrong.getCommandLine();
         PrintWriter err = command.getErr();
         boolean coloured = CommandLine.Help.Ansi.AUTO.enabled();

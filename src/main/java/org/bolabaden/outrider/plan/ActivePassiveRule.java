@@ -21,7 +21,7 @@ final class ActivePassiveRule {
     private ActivePassiveRule() {}
 
     /** Changes the servers' plans so that at most one gets clients, if the service's labels say so. */
-    static List<ServerPlan> of(PoolRuleContext pool, List<ServerPlan> servers) {
+    static List<ServerPlan> of(PoolAvailability pool, List<ServerPlan> servers) {
         Service service = pool.service();
         if (!service.copies().takesTurns()) {
             return servers;
@@ -51,7 +51,7 @@ final class ActivePassiveRule {
     }
 
     /** Such a copy serves until its node has passed the turn on, so that a drain refuses no client. */
-    private static boolean isDrainedWithoutForce(PoolRuleContext pool, ServerPlan server) {
+    private static boolean isDrainedWithoutForce(PoolAvailability pool, ServerPlan server) {
         return server.admin() == Admin.DRAIN && !pool.drains().isForced(server.backend());
     }
 

@@ -30,7 +30,7 @@ public final class HealthEventReporter implements Stage {
     private final HealthTracker health;
     private final InstantSource clock;
     private final HealthEvents healthEvents = new HealthEvents();
-    private final WeightEvents weightEvents = new WeightEvents();
+    private final WeightChangeEvents weightEvents = new WeightChangeEvents();
     private MutedDownEvents deferred = MutedDownEvents.NONE;
     private Registry configured = Registry.EMPTY;
 

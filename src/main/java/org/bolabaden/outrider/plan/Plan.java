@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.drain.SiteClosure;
+import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
 import org.bolabaden.outrider.health.outliers.BackendsInRotation;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
@@ -26,7 +26,7 @@ public record Plan(
         Map<ServiceName, ServicePlan> services,
         NodeForwardingConfig forwarding,
         FleetRoutingPlan fleet,
-        Map<ServiceName, SiteClosure> closed)
+        Map<ServiceName, MaintenancePageSettings> closed)
         implements BackendsInRotation {
     /** The plan before anything is known. */
     public static final Plan EMPTY = new Plan(0, Map.of());

@@ -37,11 +37,11 @@ import org.bolabaden.outrider.health.weights.PoolWeightAdjustments;
 public record PlanInput(
         Registry registry,
         LoadBalancingSettings rules,
-        Map<BackendId, BackendSnapshot> held,
+        Map<BackendId, BackendHealthForPlanning> held,
         Map<ServiceName, Primary> primaries,
         Drains drains,
         Outliers outliers,
-        PlanCarryOver before,
+        PanicAndDrainHistory before,
         Instant now) {
     private static final Primary NOT_ASKED =
             new Primary.Unknown(Set.of(), "Outrider has not looked up the primary yet");
@@ -66,18 +66,18 @@ public record PlanInput(
             Map<ServiceName, Primary> primaries,
             Drains drains,
             Instant now) {
-        Map<BackendId, BackendSnapshot> held = new HashMap<>();
-        verdicts.forEach((id, verdict) -> held.put(id, BackendSnapshot.of(verdict)));
-        return new PlanInput(registry, rules, held, primaries, drains, Outliers.NONE, PlanCarryOver.NONE, now);
+        Map<BackendId, BackendHealthForPlanning> held = new HashMap<>();
+        verdicts.forEach((id, verdict) -> held.put(id, BackendHealthForPlanning.of(verdict)));
+        return new PlanInput(registry, rules, held, primaries, drains, Outliers.NONE, PanicAndDrainHistory.NONE, now);
     }
 
-    Optional<BackendSnapshot> held(Backend backend) {
+    Optional<BackendHealthForPlanning> held(Backend backend) {
         return Optional.ofNullable(held.get(backend.id()));
     }
 
     /** Returns the backend's verdict; empty if nothing is known of it, which counts as unverified. */
     Optional<BackendVerdict> verdict(Backend backend) {
-        return held(backend).map(BackendSnapshot::verdict);
+        return held(backend).map(BackendHealthForPlanning::verdict);
     }
 
     boolean is(Backend backend, Predicate<BackendVerdict> test) {
@@ -86,7 +86,7 @@ public record PlanInput(
 
     /** Returns the HTTP status of the backend's last health check; 0 if there was none. */
     int answer(Backend backend) {
-        return held(backend).map(BackendSnapshot::answer).orElse(0);
+        return held(backend).map(BackendHealthForPlanning::answer).orElse(0);
     }
 
     /** Returns why a backend that is up was ejected; empty if it was not. */
@@ -125,7 +125,7 @@ public record PlanInput(
     }
 
     boolean alive(BackendId backend) {
-        BackendSnapshot known = held.get(backend);
+        BackendHealthForPlanning known = held.get(backend);
         return known != null && known.verdict().alive();
     }
 

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.support.observe.LabelSet;
+import org.bolabaden.outrider.support.observe.PrometheusLabelSet;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 
 /**
@@ -39,7 +39,7 @@ public record PlanMetrics(
         implements MetricsWriter.Source {
     /** A backend's labels, plan and health, from which its samples are made. */
     private record OneBackend(
-            LabelSet labels, ServerPlan server, BackendsReceivingTraffic.Served served, Optional<BackendHealth> known) {
+            PrometheusLabelSet labels, ServerPlan server, BackendsReceivingTraffic.Served served, Optional<BackendHealth> known) {
         boolean up() {
             // A primary counts as absent among its read replicas. It is exported as up while it serves reads in their
             // place.
@@ -56,7 +56,7 @@ public record PlanMetrics(
         }
     }
 
-    private record OneService(LabelSet labels, ServicePlan plan, List<OneBackend> backends) {
+    private record OneService(PrometheusLabelSet labels, ServicePlan plan, List<OneBackend> backends) {
         MetricsWriter in(MetricsWriter out) {
             return out.sample().labels(labels);
         }
@@ -125,7 +125,7 @@ public record PlanMetrics(
         services.forEach(service -> service.in(out)
                 .is(service.backends().stream().filter(OneBackend::up).count()));
         passed.forEach((name, healthy) ->
-                out.sample().labels(LabelSet.ofService(name.value())).is(healthy));
+                out.sample().labels(PrometheusLabelSet.ofService(name.value())).is(healthy));
         out.gauge("outrider_service_panic", "1 while too few backends are up, so all get traffic (panic mode).");
         services.forEach(service -> service.in(out).is(service.plan().panic().isPresent() ? 1 : 0));
         out.gauge("outrider_service_muted", "1 while the events of all its backends are muted.");

@@ -33,7 +33,7 @@ public final class Planner {
     private final Sources known;
     private final InstantSource clock;
     // Plans are made one at a time, but not always by the same thread.
-    private volatile PlanCarryOver memory = PlanCarryOver.NONE;
+    private volatile PanicAndDrainHistory memory = PanicAndDrainHistory.NONE;
     private final KeyedMemoizer<ServiceName, ServicePlanResult> pools = new KeyedMemoizer<>();
 
     /**
@@ -87,9 +87,9 @@ public final class Planner {
         long sequence = known.nextPlan().getAsLong();
         Routed routed = known.routed().get();
         Configuration running = routed.running();
-        Map<BackendId, BackendSnapshot> held = new HashMap<>();
+        Map<BackendId, BackendHealthForPlanning> held = new HashMap<>();
         Outliers outliers = known.outliers().get();
-        known.board().snapshot().forEach((id, health) -> held.put(id, BackendSnapshot.of(health)));
+        known.board().snapshot().forEach((id, health) -> held.put(id, BackendHealthForPlanning.of(health)));
         Instant now = clock.instant();
         Drains drains = known.drained().apply(now);
         PlanResult decision = plan(
@@ -172,7 +172,7 @@ public final class Planner {
                         input.registry().forwarding(),
                         FleetRoutingPlan.NONE,
                         input.drains().at(input.now()).closures()),
-                new PlanCarryOver(panic, drained, undrained),
+                new PanicAndDrainHistory(panic, drained, undrained),
                 again.build().min(Comparator.naturalOrder()));
     }
 

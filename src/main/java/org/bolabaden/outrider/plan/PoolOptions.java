@@ -26,7 +26,7 @@ public record PoolOptions(
         boolean unusualAnswer) {
     public static final PoolOptions NONE = new PoolOptions(false, false, false, false, false, false, false);
 
-    static PoolOptions of(PoolRuleContext pool) {
+    static PoolOptions of(PoolAvailability pool) {
         if (pool.service().primary().isPresent()) {
             return NONE;
         }

@@ -16,7 +16,7 @@ final class ReadFallbackToPrimary {
     private ReadFallbackToPrimary() {}
 
     /** Returns the pool unchanged while a replica serves, else with the primary serving instead. */
-    static List<ServerPlan> complete(PoolRuleContext pool, List<ServerPlan> replicas) {
+    static List<ServerPlan> complete(PoolAvailability pool, List<ServerPlan> replicas) {
         return pool.service()
                 .readsOf()
                 .filter(_ -> replicas.stream().noneMatch(ServerPlan::hasWeight))
@@ -33,7 +33,7 @@ final class ReadFallbackToPrimary {
     private static Optional<Endpoint> offered(ServiceName parent, PlanInput input) {
         Optional<BackendId> offered = input.primary(parent).offered();
         return input.registry().service(parent).stream()
-                .flatMap(service -> ServerStateRule.decide(PoolRuleContext.of(service, input)).stream())
+                .flatMap(service -> ServerStateRule.decide(PoolAvailability.of(service, input)).stream())
                 .filter(server -> server.admin() == Admin.READY)
                 .map(server -> server.backend().id())
                 .filter(ready -> offered.equals(Optional.of(ready)))

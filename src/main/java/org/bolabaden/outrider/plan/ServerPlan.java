@@ -6,7 +6,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.health.weights.ReducedWeight;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
-import org.bolabaden.outrider.support.observe.LabelSet;
+import org.bolabaden.outrider.support.observe.PrometheusLabelSet;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
@@ -103,8 +103,8 @@ public record ServerPlan(
     }
 
     /** Returns the labels of this backend's metrics; they are built anew at each call. */
-    public LabelSet labels() {
-        return LabelSet.ofBackend(
+    public PrometheusLabelSet labels() {
+        return PrometheusLabelSet.ofBackend(
                 backend.id().service().value(),
                 backend.id().endpoint().toString(),
                 backend.node().value());

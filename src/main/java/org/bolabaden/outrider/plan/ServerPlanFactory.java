@@ -50,7 +50,7 @@ record ServerPlanFactory(ServerStateRuleInput server, ServerStateRule rule) {
 
     /** Maintenance, unlike weight 0, shuts the sessions that hang on a dead server ({@code on-marked-down shutdown-sessions}). */
     ServerPlan takeOut() {
-        PoolRuleContext pool = server.pool();
+        PoolAvailability pool = server.pool();
         ServerPlan out = plan(Admin.MAINT, ServerStateChangeOptions.out(server), finding());
         if (pool.panic().isPresent() && server.backend().local() && pool.peerServes()) {
             out = out.because("stays out despite panic mode, because a healthy remote backend serves");

@@ -43,7 +43,7 @@ public enum ServerStateRule implements LowerCaseEnum {
 
     private final Predicate<ServerStateRuleInput> applies;
     private final Function<ServerPlanFactory, ServerPlan> decides;
-    private final BiFunction<PoolRuleContext, List<ServerPlan>, List<ServerPlan>> adjusts;
+    private final BiFunction<PoolAvailability, List<ServerPlan>, List<ServerPlan>> adjusts;
 
     ServerStateRule(Predicate<ServerStateRuleInput> applies, Function<ServerPlanFactory, ServerPlan> decides) {
         this.applies = applies;
@@ -51,14 +51,14 @@ public enum ServerStateRule implements LowerCaseEnum {
         this.adjusts = (_, servers) -> servers;
     }
 
-    ServerStateRule(BiFunction<PoolRuleContext, List<ServerPlan>, List<ServerPlan>> adjusts) {
+    ServerStateRule(BiFunction<PoolAvailability, List<ServerPlan>, List<ServerPlan>> adjusts) {
         this.applies = _ -> false;
         this.decides = ServerPlanFactory::takeOut;
         this.adjusts = adjusts;
     }
 
     /** Returns the final plan of each of the pool's servers. */
-    static List<ServerPlan> decide(PoolRuleContext pool) {
+    static List<ServerPlan> decide(PoolAvailability pool) {
         List<ServerPlan> servers =
                 pool.candidates().stream().map(ServerStateRule::state).toList();
         if (pool.service().primary().isPresent()) {

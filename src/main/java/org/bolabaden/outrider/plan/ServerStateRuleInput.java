@@ -10,7 +10,7 @@ import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.bolabaden.outrider.support.names.HostName;
 
 /** A backend in its pool, with the conditions of the {@link ServerStateRule}s. Pure. */
-record ServerStateRuleInput(PoolRuleContext pool, Backend backend, Status status) {
+record ServerStateRuleInput(PoolAvailability pool, Backend backend, Status status) {
 
     boolean hasPrimary() {
         return pool.service().primary().isPresent();

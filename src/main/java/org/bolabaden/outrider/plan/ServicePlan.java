@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.outliers.BackendsInRotation;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
-import org.bolabaden.outrider.support.observe.LabelSet;
+import org.bolabaden.outrider.support.observe.PrometheusLabelSet;
 
 /**
  * The desired state of one service's servers.
@@ -88,7 +88,7 @@ public record ServicePlan(
     }
 
     /** Returns the labels of this service's metrics. */
-    public LabelSet labels() {
-        return LabelSet.ofService(service.name().value());
+    public PrometheusLabelSet labels() {
+        return PrometheusLabelSet.ofService(service.name().value());
     }
 }

@@ -30,7 +30,7 @@ record ServicePlanResult(
     }
 
     static ServicePlanResult of(Service service, PlanInput input, Map<BackendId, String> muted) {
-        PoolRuleContext pool = PoolRuleContext.of(service, input);
+        PoolAvailability pool = PoolAvailability.of(service, input);
         List<ServerPlan> servers = ServerStateRule.decide(pool);
         Map<BackendId, Instant> back = new HashMap<>();
         for (Backend backend : service.backends()) {
@@ -62,7 +62,7 @@ record ServicePlanResult(
         inputs.add(input.outliers().countedApart().contains(service.name()));
         inputs.add(input.before().panic().contains(service.name()));
         for (Backend backend : service.backends()) {
-            Optional<BackendSnapshot> held = input.held(backend);
+            Optional<BackendHealthForPlanning> held = input.held(backend);
             if (held.isEmpty() || changesWithTime(backend, held.get(), input)) {
                 return Optional.empty();
             }
@@ -74,7 +74,7 @@ record ServicePlanResult(
         return Optional.of(inputs);
     }
 
-    private static boolean changesWithTime(Backend backend, BackendSnapshot held, PlanInput input) {
+    private static boolean changesWithTime(Backend backend, BackendHealthForPlanning held, PlanInput input) {
         Optional<Duration> slowStart = input.rules().slowStart();
         return !ActiveMaintenance.ofNode(input.registry(), backend).isEmpty()
                 || input.before().drained().contains(backend.id())

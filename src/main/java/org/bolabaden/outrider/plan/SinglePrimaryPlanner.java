@@ -25,7 +25,7 @@ import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 record SinglePrimaryPlanner(Service service, PlanInput circumstances) {
     /** Returns the backend's plan. At most one is ready, except at the start, while the primary is still unknown. */
     static ServerPlan of(ServerPlanFactory decision) {
-        PoolRuleContext pool = decision.server().pool();
+        PoolAvailability pool = decision.server().pool();
         SinglePrimaryPlanner plan = new SinglePrimaryPlanner(pool.service(), pool.input());
         return plan.drained(plan.server(
                 decision.server().backend(), pool.input().primary(pool.service().name())));

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.health.weights.ReducedWeight;
 final class WeightReductionRules {
     private WeightReductionRules() {}
 
-    static List<ServerPlan> byController(PoolRuleContext pool, List<ServerPlan> servers) {
+    static List<ServerPlan> byController(PoolAvailability pool, List<ServerPlan> servers) {
         Map<BackendId, ReducedWeight> lowered =
                 pool.input().shares(pool.service()).lowered();
         if (lowered.isEmpty() || servers.stream().filter(ServerPlan::hasWeight).count() < 2) {
@@ -30,7 +30,7 @@ final class WeightReductionRules {
                 server -> Optional.ofNullable(lowered.get(server.backend().id())));
     }
 
-    static List<ServerPlan> bySlowStart(PoolRuleContext pool, List<ServerPlan> servers) {
+    static List<ServerPlan> bySlowStart(PoolAvailability pool, List<ServerPlan> servers) {
         return pool.input()
                 .rules()
                 .slowStart()
@@ -46,7 +46,7 @@ final class WeightReductionRules {
     }
 
     /** Returns when a weight could change without anything else changing; empty: never. */
-    static Optional<Instant> nextStep(PoolRuleContext pool, List<ServerPlan> servers) {
+    static Optional<Instant> nextStep(PoolAvailability pool, List<ServerPlan> servers) {
         return pool.input()
                 .rules()
                 .slowStart()
@@ -59,7 +59,7 @@ final class WeightReductionRules {
     }
 
     /** Returns when the server came back after being down or drained. Empty if it serves alone, or its pool needs every server. */
-    private static Optional<Instant> rampStart(PoolRuleContext pool, ServerPlan server, List<ServerPlan> servers) {
+    private static Optional<Instant> rampStart(PoolAvailability pool, ServerPlan server, List<ServerPlan> servers) {
         PlanInput input = pool.input();
         Backend backend = server.backend();
         boolean needed = input.shares(pool.service()).overloaded().isPresent()
@@ -70,14 +70,14 @@ final class WeightReductionRules {
                                 && !other.backend().equals(backend));
         return needed
                 ? Optional.empty()
-                : Stream.of(input.held(backend).flatMap(BackendSnapshot::recovered), undrained(pool, backend.id()))
+                : Stream.of(input.held(backend).flatMap(BackendHealthForPlanning::recovered), undrained(pool, backend.id()))
                         .flatMap(Optional::stream)
                         .max(Comparator.naturalOrder());
     }
 
     /** Returns when the backend's drain ended, for as long as slow start needs that. */
-    static Optional<Instant> undrained(PoolRuleContext pool, BackendId id) {
-        PlanCarryOver before = pool.input().before();
+    static Optional<Instant> undrained(PoolAvailability pool, BackendId id) {
+        PanicAndDrainHistory before = pool.input().before();
         Instant now = pool.input().now();
         Instant since = before.drained().contains(id) ? now : before.undrained().get(id);
         return since == null || pool.drains().drained().contains(id)
@@ -100,7 +100,7 @@ final class WeightReductionRules {
     }
 
     /** Turns the shares into weights. All are raised by one factor where they are too small to be lowered. */
-    static List<ServerPlan> inWholeNumbers(PoolRuleContext pool, List<ServerPlan> servers) {
+    static List<ServerPlan> inWholeNumbers(PoolAvailability pool, List<ServerPlan> servers) {
         int scale = servers.stream().allMatch(server -> server.share().isEmpty())
                 ? 1
                 : Weight.scaleFor(servers.stream()

@@ -3,16 +3,16 @@ package org.bolabaden.outrider.sidecar;
 import jakarta.enterprise.context.ApplicationScoped;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.PlanToApply;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
 /** Hands each new plan to the writer of the small files beside the rendered ones. That writer has its own thread. */
 @ApplicationScoped
 class AuxiliaryFilesPlanSubscriber {
 
-    private final StageQueryFacade stages;
+    private final SidecarComponents stages;
 
-    AuxiliaryFilesPlanSubscriber(StageQueryFacade stages) {
+    AuxiliaryFilesPlanSubscriber(SidecarComponents stages) {
         this.stages = stages;
     }
 

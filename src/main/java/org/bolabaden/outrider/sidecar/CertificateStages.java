@@ -2,23 +2,23 @@ package org.bolabaden.outrider.sidecar;
 
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.CertificateStage;
-import org.bolabaden.outrider.apply.certificates.order.OrderStage;
+import org.bolabaden.outrider.apply.certificates.order.CertificateOrderingStage;
 import org.bolabaden.outrider.apply.certificates.order.PeerAcmeAccountVerifier;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeServerClock;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
-import org.bolabaden.outrider.fleet.peers.PeerReportStage;
+import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
 import org.bolabaden.outrider.fleet.peers.PeerSecretsFetcher;
 import org.bolabaden.outrider.report.frontdoor.ProxyCertificateInventory;
 
 /** The stages that share certificates between the nodes, order them, and watch which ones the proxies serve. */
-record CertificateStages(CertificateStage shared, OrderStage orders, ProxyCertificateInventory served) {
+record CertificateStages(CertificateStage shared, CertificateOrderingStage orders, ProxyCertificateInventory served) {
 
     static CertificateStages of(
-            StageContext context,
+            CommonComponentDependencies context,
             ConfigurationStages configuration,
             Optional<HaproxyStage> haproxy,
-            StageForwardReferences later) {
-        PeerReportStage peers = configuration.peers();
+            LateBoundComponentCalls later) {
+        PeerReportTracker peers = configuration.peers();
         AcmeServerClock authorityClock = new AcmeServerClock(context.clock());
         CertificateStage shared = new CertificateStage(
                 new PeerSecretsFetcher(context.vertx(), peers, configuration::settings),
@@ -29,7 +29,7 @@ record CertificateStages(CertificateStage shared, OrderStage orders, ProxyCertif
                 later::onCertificates,
                 context.events(),
                 authorityClock);
-        OrderStage orders = new OrderStage(
+        CertificateOrderingStage orders = new CertificateOrderingStage(
                 shared,
                 new PeerAcmeAccountVerifier(account -> peers.token()
                         .proofOfAccount(configuration.settings().peers().tokenFile(), account)),

@@ -6,19 +6,19 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxyBackendDiscovery;
 import org.bolabaden.outrider.apply.proxyfiles.RouterAndCertificateWriter;
 import org.bolabaden.outrider.config.distribution.GitPollingStage;
-import org.bolabaden.outrider.config.distribution.replication.HarmfulEditGuard;
+import org.bolabaden.outrider.config.distribution.replication.HarmfulRegistryEditGuard;
 import org.bolabaden.outrider.config.distribution.replication.LocalRegistryReplica;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.config.registry.running.RegistryChangeGuard;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
-import org.bolabaden.outrider.config.registry.running.RegistryReloadStage;
+import org.bolabaden.outrider.config.registry.running.RegistryReloader;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.peers.PeerLiveness;
-import org.bolabaden.outrider.fleet.peers.PeerReportStage;
-import org.bolabaden.outrider.fleet.routing.CopyHealthSource;
+import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
+import org.bolabaden.outrider.fleet.routing.ActiveCopyEligibilityEvaluator;
 import org.bolabaden.outrider.fleet.routing.RoutingFromSavedState;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
@@ -34,9 +34,9 @@ import org.bolabaden.outrider.support.observe.EventLog;
 record ConfigurationStages(
         GitPollingStage distribution,
         LocalRegistryReplica replica,
-        RegistryReloadStage registry,
+        RegistryReloader registry,
         HaproxyBackendDiscovery haproxy,
-        PeerReportStage peers,
+        PeerReportTracker peers,
         DrainStage drains,
         RouterAndCertificateWriter files,
         RoutingStage discovery) {
@@ -47,26 +47,26 @@ record ConfigurationStages(
      * @param read the registry, if the command line has read it already
      */
     static ConfigurationStages of(
-            StageContext context,
+            CommonComponentDependencies context,
             SidecarLaunchInputs launch,
             Optional<LoadedRegistry> read,
-            StageForwardReferences later)
+            LateBoundComponentCalls later)
             throws ConfigurationException {
         Path state = context.stateDirectory();
         EventLog events = context.events();
         Clock clock = context.clock();
         GitPollingStage distribution = new GitPollingStage(launch.files, state, later::onCommit, events, clock);
         RegistryHistory history = new RegistryHistory(launch.files, state, events);
-        PeerReportStage peers = new PeerReportStage(
+        PeerReportTracker peers = new PeerReportTracker(
                 context.vertx(), context.settings(), later.peerInputs(), later.peerFollowers(), events, clock);
         LocalRegistryReplica replica = new LocalRegistryReplica(launch.files, state);
-        RegistryChangeGuard guard = new HarmfulEditGuard(replica, distribution::isByPeers, peers.membership()::known);
-        RegistryReloadStage registry = distribution.explaining(() -> new RegistryReloadStage(
+        RegistryChangeGuard guard = new HarmfulRegistryEditGuard(replica, distribution::isByPeers, peers.membership()::known);
+        RegistryReloader registry = distribution.explaining(() -> new RegistryReloader(
                 launch.files,
                 history,
                 clock,
                 events,
-                new RegistryReloadStage.Start(
+                new RegistryReloader.Start(
                         context.settings(), read, launch.force, guard, RoutingFromSavedState::count)));
         peers.membership().configure(registry.running());
         DrainStage drains = new DrainStage(
@@ -83,7 +83,7 @@ record ConfigurationStages(
                 peers::facts,
                 () -> PeerLiveness.of(peers.fleet()),
                 drains::inForce,
-                decided -> CopyHealthSource.of(decided, later::verdict, drains.inForce(), clock.instant()),
+                decided -> ActiveCopyEligibilityEvaluator.of(decided, later::verdict, drains.inForce(), clock.instant()),
                 files::authoritiesFault,
                 files,
                 later::onTraefik,

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.dns.update.DnsRecordsStage;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.peers.PeerReportStage;
+import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
 import org.bolabaden.outrider.health.drain.DrainStage;
 
 /** Makes the stage for public DNS records, with what it must know of the fleet. */
@@ -17,12 +17,12 @@ final class DnsWiring {
     private DnsWiring() {}
 
     static DnsRecordsStage records(
-            StageContext context,
+            CommonComponentDependencies context,
             ConfigurationStages configuration,
             CertificateStages certificates,
             Supplier<Optional<String>> deadEdge) {
         NodeName self = context.settings().node();
-        PeerReportStage peers = configuration.peers();
+        PeerReportTracker peers = configuration.peers();
         DrainStage drains = configuration.drains();
         return new DnsRecordsStage(
                 new DnsRecordsStage.Seams(
@@ -54,7 +54,7 @@ final class DnsWiring {
         return lost;
     }
 
-    private static DnsRecordsStage.Belonging belonging(PeerReportStage peers) {
+    private static DnsRecordsStage.Belonging belonging(PeerReportTracker peers) {
         if (peers.isAsking()) {
             return DnsRecordsStage.Belonging.UNKNOWN;
         }

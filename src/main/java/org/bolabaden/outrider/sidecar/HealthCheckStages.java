@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
-import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.containerhealth.RedundantCheckFilter;
-import org.bolabaden.outrider.fleet.peers.HealthCheckSharingStage;
-import org.bolabaden.outrider.health.followed.EarlyMarkDownGuards;
-import org.bolabaden.outrider.health.followed.HaproxyServerCheckFilter;
+import org.bolabaden.outrider.fleet.peers.HealthCheckDeduplicator;
+import org.bolabaden.outrider.health.followed.HaproxyFallThresholdGuards;
+import org.bolabaden.outrider.health.followed.HaproxyAndOwnCheckReconcilers;
 import org.bolabaden.outrider.health.followed.HaproxyServerReport;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeMetrics;
@@ -29,18 +29,18 @@ import org.bolabaden.outrider.report.traffic.HealthCheckCounter;
 
 /** The stages that check backends and judge their health. */
 record HealthCheckStages(
-        AllowedAddressPolicy addresses,
+        OutboundAddressPolicy addresses,
         ProbeEngine engine,
         RedundantCheckFilter watch,
         HealthTracker health,
         RecentCheckDurations recent,
         ReachabilityProber witnesses,
-        HealthCheckSharingStage sharing,
+        HealthCheckDeduplicator sharing,
         HealthCheckCounter counts,
         MixedRolePoolDetector replicas,
         StandbyFailureFilter standbys,
-        HaproxyServerCheckFilter followed,
-        EarlyMarkDownGuards falls) {
+        HaproxyAndOwnCheckReconcilers followed,
+        HaproxyFallThresholdGuards falls) {
     /** Hands each result to the list of recent checks, to the counts, to the watch for replicas and to the health tracker. */
     private record Results(
             ProbeListener health,
@@ -62,7 +62,7 @@ record HealthCheckStages(
         }
     }
 
-    static HealthCheckStages of(StageContext context, ConfigurationStages configuration, StageForwardReferences later) {
+    static HealthCheckStages of(CommonComponentDependencies context, ConfigurationStages configuration, LateBoundComponentCalls later) {
         NodeSettings settings = context.settings();
         ReachabilityProber witnesses =
                 new ReachabilityProber(context.events(), configuration::running, later::health, later::engine);
@@ -79,17 +79,17 @@ record HealthCheckStages(
 
         ProbeMetrics probes = new ProbeMetrics(context.meters(), counts::sent);
         RecentCheckDurations recent = new RecentCheckDurations();
-        AllowedAddressPolicy addresses = AllowedAddressPolicy.of(configuration::settings, configuration::services);
+        OutboundAddressPolicy addresses = OutboundAddressPolicy.of(configuration::settings, configuration::services);
         MixedRolePoolDetector replicas = new MixedRolePoolDetector(
                 () -> configuration.registry().running().registry(),
                 backend -> later.engine().probeOnce(backend));
-        EarlyMarkDownGuards falls = new EarlyMarkDownGuards(health);
+        HaproxyFallThresholdGuards falls = new HaproxyFallThresholdGuards(health);
         StandbyFailureFilter standbys = new StandbyFailureFilter(
                 health::of,
                 port -> later.engine()
                         .probePatiently(port, port.check().schedule().timeout()),
                 new Results(falls, recent, counts, replicas));
-        HaproxyServerCheckFilter followed = new HaproxyServerCheckFilter(standbys, context.clock());
+        HaproxyAndOwnCheckReconcilers followed = new HaproxyAndOwnCheckReconcilers(standbys, context.clock());
         RedundantCheckFilter watch = new RedundantCheckFilter(
                 configuration.discovery(),
                 later::engine,
@@ -106,8 +106,8 @@ record HealthCheckStages(
                         addresses),
                 watch,
                 context.events());
-        HealthCheckSharingStage sharing =
-                new HealthCheckSharingStage(context.vertx(), health, engine, configuration::running);
+        HealthCheckDeduplicator sharing =
+                new HealthCheckDeduplicator(context.vertx(), health, engine, configuration::running);
         return new HealthCheckStages(
                 addresses, engine, watch, health, recent, witnesses, sharing, counts, replicas, standbys, followed,
                 falls);

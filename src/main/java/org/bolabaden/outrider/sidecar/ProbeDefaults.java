@@ -3,7 +3,7 @@ package org.bolabaden.outrider.sidecar;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -24,7 +24,7 @@ public final class ProbeDefaults {
      * @param addresses decides which addresses of a name may be connected to
      */
     public static ProbeSettings settings(
-            NodeName node, Supplier<Registry> registry, int maxConcurrent, AllowedAddressPolicy addresses) {
+            NodeName node, Supplier<Registry> registry, int maxConcurrent, OutboundAddressPolicy addresses) {
         return new ProbeSettings(
                 Math.max(1, maxConcurrent),
                 Version.userAgent(),

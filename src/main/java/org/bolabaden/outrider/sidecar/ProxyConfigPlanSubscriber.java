@@ -2,11 +2,11 @@ package org.bolabaden.outrider.sidecar;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import org.bolabaden.outrider.apply.haproxy.desired.UnresolvedAddressFallback;
-import org.bolabaden.outrider.apply.render.OutputStage;
+import org.bolabaden.outrider.apply.render.ConfigFileUpdateLoop;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanToApply;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
 /**
@@ -15,9 +15,9 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
  */
 @ApplicationScoped
 class ProxyConfigPlanSubscriber {
-    private final StageQueryFacade stages;
+    private final SidecarComponents stages;
 
-    ProxyConfigPlanSubscriber(StageQueryFacade stages) {
+    ProxyConfigPlanSubscriber(SidecarComponents stages) {
         this.stages = stages;
     }
 
@@ -29,7 +29,7 @@ class ProxyConfigPlanSubscriber {
             return;
         }
         stages.outputs()
-                .submit(new OutputStage.Wanted(
+                .submit(new ConfigFileUpdateLoop.Wanted(
                         update.running().settings(),
                         update.running().registry().version(),
                         stages.actual()

@@ -11,24 +11,24 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
-import org.bolabaden.outrider.apply.haproxy.files.BindCheck;
+import org.bolabaden.outrider.apply.haproxy.files.BindAddressAvailabilityCheck;
 import org.bolabaden.outrider.apply.haproxy.files.CompositeHaproxyConfigCheck;
 import org.bolabaden.outrider.apply.haproxy.files.HaproxySyntaxCheck;
-import org.bolabaden.outrider.apply.haproxy.files.HostTemplateContext;
+import org.bolabaden.outrider.apply.haproxy.files.MachineTemplateVariables;
 import org.bolabaden.outrider.apply.haproxy.reload.HaproxyReload;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
-import org.bolabaden.outrider.apply.haproxy.traffic.CounterSavingReload;
+import org.bolabaden.outrider.apply.haproxy.traffic.CounterSavingReloadStrategy;
 import org.bolabaden.outrider.apply.proxyfiles.ForwardAuthScriptWriter;
 import org.bolabaden.outrider.apply.proxyfiles.HaproxyCertificateDirectory;
-import org.bolabaden.outrider.apply.render.OutputUpdater;
+import org.bolabaden.outrider.apply.render.ConfigFileUpdater;
 import org.bolabaden.outrider.apply.render.ReloadStrategy;
 import org.bolabaden.outrider.apply.render.RenderMetrics;
 import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.store.OutputStore;
-import org.bolabaden.outrider.apply.traefik.TraefikSnapshotRouterPlanner;
+import org.bolabaden.outrider.apply.traefik.PolledTraefikRouterPlanProvider;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
@@ -36,7 +36,7 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.process.ProcessRunner;
 
-/** Sets up the {@link OutputUpdater} with the same checks for the sidecar and for commands. */
+/** Sets up the {@link ConfigFileUpdater} with the same checks for the sidecar and for commands. */
 public final class ProxyConfigUpdaterFactory {
     // The master's deadline is that of a whole reload, since HAProxy 3.x answers only once the new worker has started.
     private static final Duration MASTER_DEADLINE = HaproxyReload.DEFAULT_LIMIT;
@@ -44,14 +44,14 @@ public final class ProxyConfigUpdaterFactory {
     private ProxyConfigUpdaterFactory() {}
 
     /** Returns the outputs for the sidecar. */
-    public static OutputUpdater outputs(
+    public static ConfigFileUpdater outputs(
             NodeSettings settings,
             Optional<HaproxyStage> stage,
             Runnable lateVerdict,
             EventSink events,
             RenderMetrics metrics,
             HaproxyMetrics haproxy,
-            TraefikSnapshotRouterPlanner traefik) {
+            PolledTraefikRouterPlanProvider traefik) {
         ProcessRunner commands = new ProcessRunner();
         Optional<HaproxyPlanApplier> applier = stage.map(HaproxyStage::applier);
         ReloadStrategy reload = new HaproxyReload(
@@ -70,7 +70,7 @@ public final class ProxyConfigUpdaterFactory {
                     }
                 },
                 HaproxyReload.DEFAULT_LIMIT);
-        return new OutputUpdater(
+        return new ConfigFileUpdater(
                 new Renderer(),
                 store(settings, events),
                 Map.of(
@@ -80,14 +80,14 @@ public final class ProxyConfigUpdaterFactory {
                                         new ForwardAuthScriptWriter(),
                                         HaproxyCertificateDirectory.check(),
                                         configurationCheck(settings, commands),
-                                        new BindCheck(() -> worker(applier))),
-                                new HostTemplateContext(() -> worker(applier), events)),
+                                        new BindAddressAvailabilityCheck(() -> worker(applier))),
+                                new MachineTemplateVariables(() -> worker(applier), events)),
                         ProxyKind.TRAEFIK,
                         new DynamicConfigurationCheck(traefik::dialect, traefik::named)),
                 Map.of(
                         ProxyKind.HAPROXY,
                         stage.isPresent()
-                                ? new CounterSavingReload(reload, stage.get().requests())
+                                ? new CounterSavingReloadStrategy(reload, stage.get().requests())
                                 : reload),
                 commands,
                 lateVerdict,
@@ -96,7 +96,7 @@ public final class ProxyConfigUpdaterFactory {
     }
 
     /** Returns the outputs for a command, which has no metrics and no runtime applier. */
-    public static OutputUpdater outputs(NodeSettings settings, EventSink events, TraefikSnapshotRouterPlanner traefik) {
+    public static ConfigFileUpdater outputs(NodeSettings settings, EventSink events, PolledTraefikRouterPlanProvider traefik) {
         MeterRegistry unread = new SimpleMeterRegistry();
         return endingWithUs(outputs(
                 settings,
@@ -109,7 +109,7 @@ public final class ProxyConfigUpdaterFactory {
     }
 
     /** Makes a stopped command kill the user's commands that it started. The sidecar has a shutdown of its own. */
-    private static OutputUpdater endingWithUs(OutputUpdater outputs) {
+    private static ConfigFileUpdater endingWithUs(ConfigFileUpdater outputs) {
         Runtime.getRuntime().addShutdownHook(new Thread(outputs::close, "outputs-close"));
         return outputs;
     }
@@ -118,7 +118,7 @@ public final class ProxyConfigUpdaterFactory {
      * Returns the outputs for {@code lint}, on a machine that may lack the proxies. Without HAProxy its files are not
      * checked.
      */
-    public static OutputUpdater forLint(NodeSettings settings, TraefikSnapshotRouterPlanner traefik) {
+    public static ConfigFileUpdater forLint(NodeSettings settings, PolledTraefikRouterPlanProvider traefik) {
         ProcessRunner commands = new ProcessRunner();
         HaproxySyntaxCheck haproxy = configurationCheck(settings, commands);
         Map<ProxyKind, RenderedConfigCheck> checks = new EnumMap<>(ProxyKind.class);
@@ -129,9 +129,9 @@ public final class ProxyConfigUpdaterFactory {
                         haproxy.possible()
                                 ? List.of(new ForwardAuthScriptWriter(), HaproxyCertificateDirectory.check(), haproxy)
                                 : List.of(new ForwardAuthScriptWriter()),
-                        new HostTemplateContext(OptionalLong::empty, event -> {})));
+                        new MachineTemplateVariables(OptionalLong::empty, event -> {})));
         EventSink quiet = event -> {};
-        return endingWithUs(new OutputUpdater(
+        return endingWithUs(new ConfigFileUpdater(
                 new Renderer(),
                 store(settings, quiet),
                 checks,

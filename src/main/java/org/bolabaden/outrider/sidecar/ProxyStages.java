@@ -4,13 +4,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
-import org.bolabaden.outrider.apply.render.OutputStage;
+import org.bolabaden.outrider.apply.render.ConfigFileUpdateLoop;
 import org.bolabaden.outrider.apply.render.RenderMetrics;
-import org.bolabaden.outrider.apply.traefik.TraefikSnapshotRouterPlanner;
+import org.bolabaden.outrider.apply.traefik.PolledTraefikRouterPlanProvider;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
 import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
 import org.bolabaden.outrider.report.otlp.BackgroundOtlpExporter;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.bolabaden.outrider.support.observe.EventLog;
 
 /**
@@ -21,9 +21,9 @@ import org.bolabaden.outrider.support.observe.EventLog;
 record ProxyStages(
         Optional<HaproxyStage> haproxy,
         HaproxyHealthFeedback feedback,
-        TraefikSnapshotRouterPlanner traefik,
+        PolledTraefikRouterPlanProvider traefik,
         TraefikMetricsExporter traefikMetrics,
-        OutputStage outputs) {
+        ConfigFileUpdateLoop outputs) {
 
     /**
      * Makes the stages.
@@ -31,13 +31,13 @@ record ProxyStages(
      * @param stages returns all stages, once the wiring is complete
      */
     static ProxyStages of(
-            StageContext context,
+            CommonComponentDependencies context,
             ConfigurationStages configuration,
             HealthCheckStages checks,
             PrimaryTrackingStage primaries,
             boolean upgraded,
             Optional<BackgroundOtlpExporter> otlp,
-            Supplier<StageQueryFacade> stages) {
+            Supplier<SidecarComponents> stages) {
         EventLog events = context.events();
         HaproxyMetrics haproxyMetrics = new HaproxyMetrics(context.meters(), plan -> {
             otlp.ifPresent(export -> export.proven(plan));
@@ -54,13 +54,13 @@ record ProxyStages(
                 new HaproxyStage.Listeners(haproxyMetrics, primaries::noted, feedback::onFirstSeen, feedback));
         haproxy.ifPresent(stage -> haproxyMetrics.driven(context.meters()));
         Runnable render = () -> stages.get().outputs().look();
-        TraefikSnapshotRouterPlanner traefik = TraefikSnapshotRouterPlanner.following(
+        PolledTraefikRouterPlanProvider traefik = PolledTraefikRouterPlanProvider.following(
                 configuration.poller().health(), configuration::settings, render, events);
         TraefikMetricsExporter traefikMetrics = new TraefikMetricsExporter(
                 () -> configuration.settings().traefik().metrics(),
                 () -> configuration.services().services().keySet(),
                 events);
-        OutputStage outputs = new OutputStage(
+        ConfigFileUpdateLoop outputs = new ConfigFileUpdateLoop(
                 ProxyConfigUpdaterFactory.outputs(
                         context.settings(),
                         haproxy,

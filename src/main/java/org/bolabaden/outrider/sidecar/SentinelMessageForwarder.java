@@ -3,7 +3,7 @@ package org.bolabaden.outrider.sidecar;
 import io.smallrye.common.annotation.NonBlocking;
 import jakarta.enterprise.context.ApplicationScoped;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdateMessage;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
 /**
@@ -12,9 +12,9 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
  */
 @ApplicationScoped
 class SentinelMessageForwarder {
-    private final StageQueryFacade stages;
+    private final SidecarComponents stages;
 
-    SentinelMessageForwarder(StageQueryFacade stages) {
+    SentinelMessageForwarder(SidecarComponents stages) {
         this.stages = stages;
     }
 

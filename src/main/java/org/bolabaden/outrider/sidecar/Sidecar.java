@@ -13,16 +13,16 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.report.api.ApiHttpServer;
 import org.bolabaden.outrider.report.api.agentcheck.AgentCheckServer;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.bolabaden.outrider.support.observe.LibraryLogEventBridge;
 import org.bolabaden.outrider.support.systemd.SdNotifySender;
 
 /** Starts the stages with Quarkus, and stops them with it. */
 @ApplicationScoped
 class Sidecar {
-    private final RunningStages running;
+    private final ComponentLifecycle running;
     private final PlanLoop planning;
-    private final StageQueryFacade stages;
+    private final SidecarComponents stages;
     private final Vertx web;
     private final Vertx vertx;
     private final MeterRegistry meters;
@@ -33,9 +33,9 @@ class Sidecar {
 
     Sidecar(
             SidecarWiring wiring,
-            StageQueryFacade stages,
+            SidecarComponents stages,
             Vertx web,
-            @Identifier(StageEventLoop.NAME) Vertx vertx,
+            @Identifier(BackgroundVertxProducer.NAME) Vertx vertx,
             MeterRegistry meters,
             ApiHttpServer listener) {
         this.running = wiring.running();
@@ -60,7 +60,7 @@ class Sidecar {
         }
         agentCheck = stages.settings().api().agentCheck().map(listen -> AgentCheckServer.start(vertx, listen, stages));
         ThreadWatchdog watch =
-                new ThreadWatchdog(stages, Map.of("vert.x-eventloop", web, StageEventLoop.EVENT_LOOP, vertx));
+                new ThreadWatchdog(stages, Map.of("vert.x-eventloop", web, BackgroundVertxProducer.EVENT_LOOP, vertx));
         watchdog = Optional.of(watch);
         Gauge.builder("outrider.threads.stuck", watch, now -> now.faults().size())
                 .description("Threads of this sidecar that are stuck.")

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.certificates.order.OrderStage;
-import org.bolabaden.outrider.apply.haproxy.BackendEntryPointReporter;
+import org.bolabaden.outrider.apply.certificates.order.CertificateOrderingStage;
+import org.bolabaden.outrider.apply.haproxy.BackendBindsAndTrafficReader;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxyBackendDiscovery;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxyDiscoveryStage;
@@ -33,13 +33,13 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.docker.faults.AuthWarnings;
 import org.bolabaden.outrider.fleet.peers.PeerSecretsFetcher;
-import org.bolabaden.outrider.fleet.routing.DiscoveredRouting;
+import org.bolabaden.outrider.fleet.routing.DiscoveryRoutingResult;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.routing.saved.ServicesExpectedAfterRestore;
 import org.bolabaden.outrider.fleet.traefik.RouterRequestCounts;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.outliers.OutlierStage;
-import org.bolabaden.outrider.health.outliers.SaturatedCopies;
+import org.bolabaden.outrider.health.outliers.SaturatedBackendAnnouncements;
 import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
@@ -49,20 +49,20 @@ import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.plan.ReplanRequest;
 import org.bolabaden.outrider.report.frontdoor.CertificateChangeRecheck;
-import org.bolabaden.outrider.report.frontdoor.DnsPresenceCheck;
-import org.bolabaden.outrider.report.frontdoor.ProxyVerificationStage;
+import org.bolabaden.outrider.report.frontdoor.MissingDnsRecordCheck;
+import org.bolabaden.outrider.report.frontdoor.RouteAndCertificateCheckStage;
 import org.bolabaden.outrider.report.frontdoor.RouteMonitor;
 import org.bolabaden.outrider.report.history.HistoryRecordingStage;
 import org.bolabaden.outrider.report.notify.send.DeliveryCounts;
 import org.bolabaden.outrider.report.notify.send.MessageSender;
-import org.bolabaden.outrider.report.notify.send.NotificationStage;
+import org.bolabaden.outrider.report.notify.send.NotificationDispatcher;
 import org.bolabaden.outrider.report.notify.send.PeerDeliverySync;
 import org.bolabaden.outrider.report.notify.send.UncleanStopNotifier;
 import org.bolabaden.outrider.report.otlp.BackgroundOtlpExporter;
-import org.bolabaden.outrider.report.stages.FailingComponents;
-import org.bolabaden.outrider.report.stages.OperatorActions;
+import org.bolabaden.outrider.report.stages.ComponentFailureTracker;
+import org.bolabaden.outrider.report.stages.OperatorCommandExecutor;
 import org.bolabaden.outrider.report.stages.ServicesMissingFromProxies;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.bolabaden.outrider.report.stages.StatusEvaluationStage;
 import org.bolabaden.outrider.report.stages.TraefikDrainProgress;
 import org.bolabaden.outrider.report.statuspage.PublicStatusServer;
@@ -78,13 +78,13 @@ import org.bolabaden.outrider.support.observe.SharedPrometheusRegistry;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 
-/** Makes the stages, group by group, and puts them in order for {@link RunningStages}. It decides nothing. */
+/** Makes the stages, group by group, and puts them in order for {@link ComponentLifecycle}. It decides nothing. */
 @ApplicationScoped
 class SidecarWiring {
-    private final StageQueryFacade stages;
+    private final SidecarComponents stages;
     private final HealthCheckStages checks;
     private final PlanLoop planning;
-    private final RunningStages running;
+    private final ComponentLifecycle running;
 
     private volatile List<MetricsWriter.Source> series = List.of();
 
@@ -92,7 +92,7 @@ class SidecarWiring {
             @ConfigProperty(name = "quarkus.application.version") String version,
             MeterRegistry meters,
             SharedPrometheusRegistry prometheus,
-            @Identifier(StageEventLoop.NAME) Vertx vertx,
+            @Identifier(BackgroundVertxProducer.NAME) Vertx vertx,
             Vertx readers,
             PlanChannel plans,
             @Connector("redis-sentinel") SentinelConnector sentinels)
@@ -108,18 +108,18 @@ class SidecarWiring {
         StatusEvaluationStage verdict = new StatusEvaluationStage(this::stages, published, events);
         LatestPlan planned = new LatestPlan();
         // Notifications come first, so that they also report the faults that the start finds.
-        NotificationStage notifications = new NotificationStage(
+        NotificationDispatcher notifications = new NotificationDispatcher(
                 node, new MessageSender(vertx), clock, events, new DeliveryCounts(meters), published, planned::plan);
         notifications.follow(settings.receivers());
-        running = new RunningStages(this::stages, notifications);
-        running.addAll(List.of(new FailingComponents(events, running::heartbeats)));
+        running = new ComponentLifecycle(this::stages, notifications);
+        running.addAll(List.of(new ComponentFailureTracker(events, running::heartbeats)));
         Optional<BackgroundOtlpExporter> otlp = BackgroundOtlpExporter.start(
                 settings, version, events, new BackgroundOtlpExporter.Series(prometheus, this::series), clock);
         boolean upgraded = OutriderUpgradeDetector.ranHere(settings.stateDir());
 
         ServicesExpectedAfterRestore.keepWanted(settings.node(), settings.stateDir(), events, clock.instant());
-        StageContext context = new StageContext(settings, clock, events, meters, vertx, readers);
-        StageForwardReferences later = new StageForwardReferences(this::stages, this::checks, running);
+        CommonComponentDependencies context = new CommonComponentDependencies(settings, clock, events, meters, vertx, readers);
+        LateBoundComponentCalls later = new LateBoundComponentCalls(this::stages, this::checks, running);
         ConfigurationStages configuration = ConfigurationStages.of(context, launch, read, later);
         PlannerThread planner = new PlannerThread(this::plan, events);
 
@@ -128,7 +128,7 @@ class SidecarWiring {
                 sentinels, settings.stateDir(), checks.addresses(), planner::replan, events, clock);
         ProxyStages proxies = ProxyStages.of(context, configuration, checks, primaries, upgraded, otlp, this::stages);
         CertificateStages certificates = CertificateStages.of(context, configuration, proxies.haproxy(), later);
-        stages = new StageQueryFacade(
+        stages = new SidecarComponents(
                 version,
                 clock.instant(),
                 events,
@@ -189,9 +189,9 @@ class SidecarWiring {
 
         planning = new PlanLoop(plans, stages);
         prometheus.sample(
-                StageMetrics.sampled(stages, proxies.traefikMetrics(), certificates.orders(), published, meters));
-        StageMetrics.register(stages, checks.engine(), meters);
-        series = StageMetrics.series(stages, proxies.traefikMetrics());
+                ComponentMetricsRegistrar.sampled(stages, proxies.traefikMetrics(), certificates.orders(), published, meters));
+        ComponentMetricsRegistrar.register(stages, checks.engine(), meters);
+        series = ComponentMetricsRegistrar.series(stages, proxies.traefikMetrics());
         running.addAll(inOrder(context, configuration, proxies.feedback(), certificates.orders()));
         notifications.shareWith(new PeerDeliverySync(stages.peers()::fleet, stages.peers()::publishSoon));
         notifications.resume(stages.history().openCauses());
@@ -199,7 +199,7 @@ class SidecarWiring {
     }
 
     private RegistryReplicationStage editions(
-            StageContext context, ConfigurationDirectory files, ConfigurationStages configuration) {
+            CommonComponentDependencies context, ConfigurationDirectory files, ConfigurationStages configuration) {
         return new RegistryReplicationStage(
                 files,
                 configuration.replica(),
@@ -247,9 +247,9 @@ class SidecarWiring {
                                 .discovery()
                                 .routing()
                                 .discovered()
-                                .map(DiscoveredRouting::unlikeGuards)
+                                .map(DiscoveryRoutingResult::unlikeGuards)
                                 .orElse(Set.of()),
-                        new SaturatedCopies(
+                        new SaturatedBackendAnnouncements(
                                 () -> configuration.peers().fleet().healthyRoutes(),
                                 configuration.discovery().healthyRoutes()::full),
                         checks::probeOnce),
@@ -259,10 +259,10 @@ class SidecarWiring {
 
     /** Returns all stages in the order in which they start. They stop in reverse, so each comes after those that it needs until it stops. */
     private List<Stage> inOrder(
-            StageContext context,
+            CommonComponentDependencies context,
             ConfigurationStages configuration,
             HaproxyHealthFeedback feedback,
-            OrderStage orders) {
+            CertificateOrderingStage orders) {
         TraefikPoller poller = configuration.poller();
         List<Stage> all = new ArrayList<>(List.of(new YoungGenerationSizer(), stages.proxyFiles()));
         stages.haproxy().ifPresent(all::add);
@@ -286,7 +286,7 @@ class SidecarWiring {
 
     /** In a file of the built-in templates, HAProxy's checks know nothing that Outrider's do not. */
     private Optional<Stage> following(
-            StageContext context, HaproxyBackendDiscovery source, HaproxyHealthFeedback feedback) {
+            CommonComponentDependencies context, HaproxyBackendDiscovery source, HaproxyHealthFeedback feedback) {
         HaproxyDiscoveryStage.Followers followers = new HaproxyDiscoveryStage.Followers(
                 found -> running.followHaproxy(() -> feedback.adopt(found)), checks::reported);
         return stages.haproxy()
@@ -295,8 +295,8 @@ class SidecarWiring {
                 .map(haproxy -> new HaproxyDiscoveryStage(source, haproxy, followers, context.events()));
     }
 
-    private ProxyVerificationStage frontDoor(
-            StageContext context,
+    private RouteAndCertificateCheckStage frontDoor(
+            CommonComponentDependencies context,
             ConfigurationStages configuration,
             ProxyStages proxies,
             CertificateStages certificates,
@@ -304,15 +304,15 @@ class SidecarWiring {
             StatusEvaluationStage verdict) {
         RoutingStage discovery = configuration.discovery();
         WorkerExecutor resolving = context.vertx().createSharedWorkerExecutor("name-lookups", 2);
-        return new ProxyVerificationStage(
-                new ProxyVerificationStage.Inputs(
+        return new RouteAndCertificateCheckStage(
+                new RouteAndCertificateCheckStage.Inputs(
                         planned::get,
                         proxies.outputs()::statuses,
                         configuration.poller(),
                         () -> stages().actual().isPresent(),
                         discovery.healthyRoutes()::misrouted,
                         discovery::labelFaults,
-                        new DnsPresenceCheck(
+                        new MissingDnsRecordCheck(
                                 HostResolver.Lookup.ofTheMachine(),
                                 lookup -> resolving.executeBlocking(Executors.callable(lookup), false))),
                 certificates.served(),
@@ -322,7 +322,7 @@ class SidecarWiring {
                         checks.engine()::probeOnce,
                         checks.engine()::doubt),
                 new RouteMonitor.Inputs(
-                        proxies.haproxy().map(stage -> new BackendEntryPointReporter(stage, context.settings())),
+                        proxies.haproxy().map(stage -> new BackendBindsAndTrafficReader(stage, context.settings())),
                         proxies.traefikMetrics(),
                         checks.counts(),
                         () -> stages().outliers().errors(),
@@ -354,7 +354,7 @@ class SidecarWiring {
         return planning;
     }
 
-    RunningStages running() {
+    ComponentLifecycle running() {
         return running;
     }
 
@@ -368,14 +368,14 @@ class SidecarWiring {
 
     @Produces
     @Singleton
-    StageQueryFacade stages() {
+    SidecarComponents stages() {
         return stages;
     }
 
     @Produces
     @Singleton
-    OperatorActions operator() {
-        return new OperatorActions(stages, running::reload);
+    OperatorCommandExecutor operator() {
+        return new OperatorCommandExecutor(stages, running::reload);
     }
 
     private List<MetricsWriter.Source> series() {

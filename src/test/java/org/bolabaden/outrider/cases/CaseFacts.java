@@ -21,7 +21,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.drain.SiteClosure;
+import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 
@@ -67,7 +67,7 @@ final class CaseFacts {
     }
 
     private void close(String host, String message, Instant now) {
-        SiteClosure closure = new SiteClosure(host, Optional.of(message), host, "Host(`" + host + "`)");
+        MaintenancePageSettings closure = new MaintenancePageSettings(host, Optional.of(message), host, "Host(`" + host + "`)");
         drains = drains.with(new Drain(
                 DrainTarget.of("service", host),
                 Optional.empty(),

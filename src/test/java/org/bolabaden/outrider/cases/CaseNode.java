@@ -17,7 +17,7 @@ import org.bolabaden.outrider.apply.traefik.SimulatedTraefikBeside;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -28,7 +28,7 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedSta
 import org.bolabaden.outrider.fleet.discovery.passthrough.UnleasedRouters;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
-import org.bolabaden.outrider.fleet.routing.CopyHealthSource;
+import org.bolabaden.outrider.fleet.routing.ActiveCopyEligibilityEvaluator;
 import org.bolabaden.outrider.fleet.routing.FleetRouting;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
 import org.bolabaden.outrider.fleet.routing.PreviousRoutingState;
@@ -75,14 +75,14 @@ final class CaseNode {
         PreviousRoutingState blank = PreviousRoutingState.of(
                 SavedRouting.NONE,
                 files,
-                new NodeForwardingSecret("%032x".formatted(name.value().hashCode())),
+                new NodeToNodeRequestSecret("%032x".formatted(name.value().hashCode())),
                 now);
         this.routing = SimulatedDecisions.undecided(files, blank);
     }
 
     void turn(List<CaseNode> others, Instant now) throws IOException {
         CasePeers peers = new CasePeers(others, facts.dead);
-        Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked = CopyHealthSource.of(
+        Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked = ActiveCopyEligibilityEvaluator.of(
                 routing, id -> Optional.ofNullable(health.get(id)).map(BackendHealth::verdict), facts.drains, now);
         routing = FleetRouting.decide(
                 new FleetRoutingInput(

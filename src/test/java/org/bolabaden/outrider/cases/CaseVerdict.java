@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.routing.DesiredServicesView;
+import org.bolabaden.outrider.fleet.routing.ExpectedServicesCalculator;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
@@ -61,7 +61,7 @@ record CaseVerdict(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, I
 
     private NodeState state(TraefikConfig written) {
         Configuration running = node.routing().running();
-        Plan plan = DesiredServicesView.of(node.plan());
+        Plan plan = ExpectedServicesCalculator.of(node.plan());
         List<RouteHealthObservation> ways = new SimulatedWays()
                 .watch(
                         new PlanToApply(node.plan(), running, false, false, now, 0),

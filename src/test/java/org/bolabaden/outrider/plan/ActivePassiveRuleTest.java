@@ -28,7 +28,7 @@ class ActivePassiveRuleTest {
             copies = node.equals(self) ? copies.here(node, edge) : copies.at(node, edge);
         }
         Service ledger = copies.build();
-        Map<BackendId, BackendSnapshot> held = new HashMap<>();
+        Map<BackendId, BackendHealthForPlanning> held = new HashMap<>();
         for (int at = 0; at < verdicts.size(); at++) {
             held.put(ledger.backends().get(at).id(), judged(verdicts.get(at), HealthVerdictReason.FALL, 200));
         }
@@ -39,7 +39,7 @@ class ActivePassiveRuleTest {
                 Map.of(),
                 Drains.NONE,
                 Outliers.NONE,
-                PlanCarryOver.NONE,
+                PanicAndDrainHistory.NONE,
                 Situation.NOW);
         return Planner.plan(1, input).plan().services().get(ledger.name()).servers();
     }

@@ -38,7 +38,7 @@ class KeptPoolsTest {
     void keptPoolsChangeNoPlan() {
         for (long seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);
-            Map<Backend, BackendSnapshot> known = new LinkedHashMap<>();
+            Map<Backend, BackendHealthForPlanning> known = new LinkedHashMap<>();
             BACKENDS.forEach(
                     backend -> known.put(backend, Situation.judged(Status.UP, HealthVerdictReason.FIRST_CHECK, 200)));
             Instant now = Situation.NOW.minusSeconds(120);
@@ -93,8 +93,8 @@ class KeptPoolsTest {
         return situation;
     }
 
-    private static BackendSnapshot snapshot(BackendSnapshot before, Random random, Instant now) {
-        return new BackendSnapshot(
+    private static BackendHealthForPlanning snapshot(BackendHealthForPlanning before, Random random, Instant now) {
+        return new BackendHealthForPlanning(
                 random.nextBoolean()
                         ? before.verdict()
                         : Situation.verdict(Status.values()[random.nextInt(Status.values().length)]),

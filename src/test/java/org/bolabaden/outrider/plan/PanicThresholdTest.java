@@ -55,7 +55,7 @@ class PanicThresholdTest {
                 .unverified(TWO)
                 .with(
                         THREE,
-                        BackendSnapshot.of(
+                        BackendHealthForPlanning.of(
                                 new BackendVerdict(Status.DOWN, Situation.NOW, "dns:nxdomain", Optional.empty())));
 
         assertThat(situation.server(ONE).serving()).isTrue();

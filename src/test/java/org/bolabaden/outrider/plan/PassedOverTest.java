@@ -28,7 +28,7 @@ class PassedOverTest {
             .at("node2", "https://10.8.0.2")
             .build();
 
-    private static boolean isPassedOver(BackendSnapshot here, Drains drains) {
+    private static boolean isPassedOver(BackendHealthForPlanning here, Drains drains) {
         Backend home = SHOP.backends().getFirst();
         Backend other = SHOP.backends().getLast();
         PlanInput input = new PlanInput(
@@ -38,7 +38,7 @@ class PassedOverTest {
                 Map.of(),
                 drains,
                 Outliers.NONE,
-                PlanCarryOver.NONE,
+                PanicAndDrainHistory.NONE,
                 NOW);
         return Planner.plan(1, input)
                 .plan()

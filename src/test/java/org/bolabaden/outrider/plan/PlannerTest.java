@@ -234,7 +234,7 @@ class PlannerTest {
             Status status = Status.values()[random.nextInt(Status.values().length)];
             situation.with(
                     backend,
-                    new BackendSnapshot(
+                    new BackendHealthForPlanning(
                             Situation.verdict(status),
                             Optional.of(Situation.NOW.minusMillis(random.nextInt(40_000)))
                                     .filter(recently -> status == Status.UP && random.nextBoolean()),

@@ -74,7 +74,7 @@ class ReadFallbackToPrimaryTest {
         Situation dead = new Situation()
                 .readPool("site-ro")
                 .primary(IS_ONE)
-                .with(ONE, BackendSnapshot.of(verdict(Status.DOWN)))
+                .with(ONE, BackendHealthForPlanning.of(verdict(Status.DOWN)))
                 .with(READS_ONE, Status.DOWN)
                 .with(READS_TWO, Status.DOWN);
 

@@ -115,7 +115,7 @@ class ServerStateRuleTest {
                 Status.DOWN, Situation.NOW, "a test says so", Optional.empty(), HealthVerdictReason.FALL, evidence);
 
         assertThat(new Situation()
-                        .with(ONE, BackendSnapshot.of(forbidden))
+                        .with(ONE, BackendHealthForPlanning.of(forbidden))
                         .server(ONE)
                         .handling())
                 .isEqualTo(ServerStateChangeOptions.of(Order.BLOCK));

@@ -44,8 +44,8 @@ class SinglePrimaryPlannerTest {
                 Set.copyOf(Stream.of(serving).map(Backend::id).toList()), "no sentinel has answered");
     }
 
-    private static BackendSnapshot since(Status status, Instant since) {
-        return BackendSnapshot.of(new BackendVerdict(status, since, "a test says so", Optional.empty()));
+    private static BackendHealthForPlanning since(Status status, Instant since) {
+        return BackendHealthForPlanning.of(new BackendVerdict(status, since, "a test says so", Optional.empty()));
     }
 
     private static List<BackendId> ready(Situation situation) {
@@ -186,7 +186,7 @@ class SinglePrimaryPlannerTest {
             BackendVerdict verdict =
                     new BackendVerdict(status, NOW.plusSeconds(random.nextInt(5) - 2), "test", Optional.empty());
             Optional<Instant> recovered = random.nextBoolean() ? Optional.of(NOW.minusSeconds(1)) : Optional.empty();
-            situation.with(backend, new BackendSnapshot(verdict, recovered, 0));
+            situation.with(backend, new BackendHealthForPlanning(verdict, recovered, 0));
         }
         if (random.nextBoolean()) {
             situation

@@ -45,13 +45,13 @@ public final class Situation {
     private final Map<ServiceName, List<ServiceName>> parents = new LinkedHashMap<>();
     private final Map<ServiceName, List<MaintenanceWindow>> ofServices = new LinkedHashMap<>();
     private final Map<NodeName, Node> nodes = new LinkedHashMap<>();
-    private final Map<BackendId, BackendSnapshot> held = new LinkedHashMap<>();
+    private final Map<BackendId, BackendHealthForPlanning> held = new LinkedHashMap<>();
     private final Map<ServiceName, PrimaryDetectionMethod> sources = new LinkedHashMap<>();
     private final Map<ServiceName, Primary> primaries = new LinkedHashMap<>();
     private final Map<ServiceName, ServiceName> readPools = new LinkedHashMap<>();
     private final Map<BackendId, String> ejected = new LinkedHashMap<>();
     private LoadBalancingSettings rules = LoadBalancingSettings.DEFAULT;
-    private PlanCarryOver before = PlanCarryOver.NONE;
+    private PanicAndDrainHistory before = PanicAndDrainHistory.NONE;
     private Drains drains = Drains.NONE;
     private Map<ServiceName, PoolWeightAdjustments> shares = Map.of();
     private Instant now = NOW;
@@ -68,14 +68,14 @@ public final class Situation {
         return new BackendVerdict(status, NOW, "a test says so", Optional.of(InetAddress.ofLiteral("10.0.0.1")));
     }
 
-    static BackendSnapshot judged(Status status, HealthVerdictReason rule, int answer) {
-        return new BackendSnapshot(
+    static BackendHealthForPlanning judged(Status status, HealthVerdictReason rule, int answer) {
+        return new BackendHealthForPlanning(
                 new BackendVerdict(status, NOW, "a test says so", Optional.empty(), rule, Evidence.NONE),
                 Optional.empty(),
                 answer);
     }
 
-    Situation with(Backend backend, BackendSnapshot known) {
+    Situation with(Backend backend, BackendHealthForPlanning known) {
         backends.computeIfAbsent(backend.id().service(), name -> new ArrayList<>())
                 .add(backend);
         held.put(backend.id(), known);
@@ -83,7 +83,7 @@ public final class Situation {
     }
 
     Situation with(Backend backend, Status status) {
-        return with(backend, BackendSnapshot.of(verdict(status)));
+        return with(backend, BackendHealthForPlanning.of(verdict(status)));
     }
 
     public Situation up(Backend... some) {
@@ -108,7 +108,7 @@ public final class Situation {
     }
 
     Situation recovered(Backend backend, Duration ago) {
-        return with(backend, new BackendSnapshot(verdict(Status.UP), Optional.of(NOW.minus(ago)), 0));
+        return with(backend, new BackendHealthForPlanning(verdict(Status.UP), Optional.of(NOW.minus(ago)), 0));
     }
 
     Situation ejected(Backend backend) {

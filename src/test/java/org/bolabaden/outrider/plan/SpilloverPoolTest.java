@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
-import org.bolabaden.outrider.config.registry.routes.TrustedForwardingSecrets;
+import org.bolabaden.outrider.config.registry.routes.TrustedNodeToNodeRequestSecrets;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
@@ -57,7 +57,7 @@ class SpilloverPoolTest {
                         List.of(),
                         "",
                         TraefikEntryPointNames.UNKNOWN,
-                        TrustedForwardingSecrets.NONE)
+                        TrustedNodeToNodeRequestSecrets.NONE)
                 .withWaysBack(Map.of(SHOP.name(), List.of(node(1))));
 
         assertThat(SpilloverPool.of(plan, forwarding).flatMap(pool -> pool.servers().stream()))

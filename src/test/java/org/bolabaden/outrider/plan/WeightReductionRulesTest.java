@@ -17,7 +17,7 @@ class WeightReductionRulesTest {
     private static final Backend OTHER = Situation.peer("node2");
     private static final Backend LOCAL = Situation.local("node3");
 
-    private final WeightEvents events = new WeightEvents();
+    private final WeightChangeEvents events = new WeightChangeEvents();
 
     private static Stream<Integer> weights(Situation situation) {
         return situation.servers().stream().map(server -> server.weight().value());

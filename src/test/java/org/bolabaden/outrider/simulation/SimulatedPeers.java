@@ -12,14 +12,14 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.PeerEvents;
-import org.bolabaden.outrider.fleet.peers.PeerReportStage;
+import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
 import org.bolabaden.outrider.fleet.peers.PeerReportsFile;
 import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.PeerDrainSupplier;
 
-/** What a simulated sidecar knows of the others, as {@link PeerReportStage} keeps it. */
+/** What a simulated sidecar knows of the others, as {@link PeerReportTracker} keeps it. */
 public final class SimulatedPeers implements PeerDrainSupplier {
     private final SimulatedMachine machine;
     private final PeerReportsFile file;

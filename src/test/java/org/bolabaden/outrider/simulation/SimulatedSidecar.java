@@ -18,19 +18,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.sync.SimulatedDriver;
-import org.bolabaden.outrider.apply.render.OutputStage;
+import org.bolabaden.outrider.apply.render.ConfigFileUpdateLoop;
 import org.bolabaden.outrider.apply.render.OutputStatus;
-import org.bolabaden.outrider.apply.render.OutputUpdater;
+import org.bolabaden.outrider.apply.render.ConfigFileUpdater;
 import org.bolabaden.outrider.apply.render.RenderSchedule;
 import org.bolabaden.outrider.apply.render.SimulatedOutputs;
 import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
-import org.bolabaden.outrider.apply.render.model.LocalTraefikModel;
+import org.bolabaden.outrider.apply.render.model.TraefikRouterPlanProvider;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
-import org.bolabaden.outrider.config.registry.running.RegistryReloadStage;
+import org.bolabaden.outrider.config.registry.running.RegistryReloader;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -46,7 +46,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
-import org.bolabaden.outrider.health.verdicts.BusyBackendChecks;
+import org.bolabaden.outrider.health.verdicts.BusyOrDeadProber;
 import org.bolabaden.outrider.health.verdicts.HealthEvents;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
@@ -72,7 +72,7 @@ public final class SimulatedSidecar {
     private static final long LONGEST_SLEEP = 3_600_000_000_000L;
 
     private final SimulatedMachine machine;
-    private final RegistryReloadStage registry;
+    private final RegistryReloader registry;
     private final HealthTracker board;
     private final SimulatedPeers peers;
     private final DrainStage drains;
@@ -81,13 +81,13 @@ public final class SimulatedSidecar {
     private final SimulatedDriver driver;
     private final SimulatedProbes probes;
     private final ProcessRunner commands = new ProcessRunner();
-    private final OutputUpdater outputs;
+    private final ConfigFileUpdater outputs;
     private final Planner maker;
     private final SimulatedLoop applying;
     private final SimulatedLoop cutting;
     private final SimulatedLoop writing;
     private RenderSchedule pace;
-    private Optional<OutputStage.Wanted> wanted = Optional.empty();
+    private Optional<ConfigFileUpdateLoop.Wanted> wanted = Optional.empty();
     private Optional<PlanToApply> planned = Optional.empty();
     private List<OutputStatus> statuses = List.of();
     private long sequence;
@@ -105,12 +105,12 @@ public final class SimulatedSidecar {
         this.machine = machine;
         ConfigurationDirectory files = new ConfigurationDirectory(machine.directory(), Map.of());
         NodeSettings settings = files.settings();
-        registry = new RegistryReloadStage(
+        registry = new RegistryReloader(
                 files,
                 new RegistryHistory(files, settings.stateDir(), machine),
                 machine.clock(),
                 machine,
-                new RegistryReloadStage.Start(
+                new RegistryReloader.Start(
                         settings, Optional.empty(), machine.has(Mistake.IGNORES_THE_SHRINK_GUARD)),
                 write -> machine.later(HISTORY, write));
         probes = new SimulatedProbes(machine, this::running);
@@ -121,7 +121,7 @@ public final class SimulatedSidecar {
                 this::changed,
                 probes,
                 ReducedCheckFrequencyPolicy.CLOSE,
-                BusyBackendChecks.NONE);
+                BusyOrDeadProber.NONE);
         peers = new SimulatedPeers(machine, settings.stateDir(), this::planSoon);
         drains = new DrainStage(settings.stateDir(), settings.node(), () -> peers, machine, machine.clock());
         reports = new HealthEventReporter(
@@ -190,7 +190,7 @@ public final class SimulatedSidecar {
         };
     }
 
-    /** Begins the work, in the order of {@code RunningStages.start}. */
+    /** Begins the work, in the order of {@code ComponentLifecycle.start}. */
     public void start() {
         probes.start(board);
         board.replace(running().registry().backends());
@@ -207,7 +207,7 @@ public final class SimulatedSidecar {
         peers.follow(running());
     }
 
-    /** Ends the work as {@code RunningStages.stop} does. */
+    /** Ends the work as {@code ComponentLifecycle.stop} does. */
     public void stop() {
         stopped = true;
         probes.stop();
@@ -289,13 +289,13 @@ public final class SimulatedSidecar {
             return;
         }
         reports.planned(planned.map(PlanToApply::plan).orElse(Plan.EMPTY), change.plan());
-        OutputStage.Wanted next = new OutputStage.Wanted(
+        ConfigFileUpdateLoop.Wanted next = new ConfigFileUpdateLoop.Wanted(
                 change.running().settings(),
                 change.running().registry().version(),
                 driver.withAddresses(change.plan()),
                 change.undecided(),
                 false);
-        OutputStage.Wanted last = wanted.orElse(null);
+        ConfigFileUpdateLoop.Wanted last = wanted.orElse(null);
         pace = pace.wanted(
                 !next.sameConfiguration(last) || !next.samePrimaries(last), next.undecided(), machine.nanos());
         wanted = Optional.of(next);
@@ -324,11 +324,11 @@ public final class SimulatedSidecar {
             return left;
         }
         pace = pace.ran(machine.nanos());
-        OutputStage.Wanted now = wanted.get();
+        ConfigFileUpdateLoop.Wanted now = wanted.get();
         statuses = outputs.apply(
                 now.settings().templates(),
-                TemplateModelBuilder.of(now.settings(), now.registryVersion(), now.plan(), LocalTraefikModel.EMPTY),
-                OutputUpdater.Mode.NORMAL);
+                TemplateModelBuilder.of(now.settings(), now.registryVersion(), now.plan(), TraefikRouterPlanProvider.EMPTY),
+                ConfigFileUpdater.Mode.NORMAL);
         driver.applier().filesWritten(now.plan().sequence());
         applying.wake();
         return pace.due() - machine.nanos();

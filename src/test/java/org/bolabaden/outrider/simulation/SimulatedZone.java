@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
-import org.bolabaden.outrider.apply.dns.OwnerTag;
+import org.bolabaden.outrider.apply.dns.RecordOwnerComment;
 import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 import org.bolabaden.outrider.apply.dns.update.DnsZoneClient;
@@ -81,7 +81,7 @@ final class SimulatedZone {
     private static List<ZoneRecord> imagined(String node, List<ZoneRecord> found) {
         List<ZoneRecord> all = new ArrayList<>();
         for (ZoneRecord record : found) {
-            OwnerTag mark = record.mark().leaving(record.mark().isOf(node));
+            RecordOwnerComment mark = record.mark().leaving(record.mark().isOf(node));
             all.add(new ZoneRecord(record.id(), record.key(), record.address(), record.ttl(), record.proxied(), mark));
             all.add(new ZoneRecord(
                     "imagined",
@@ -89,7 +89,7 @@ final class SimulatedZone {
                     InetAddress.ofLiteral("203.0.113.99"),
                     record.ttl(),
                     record.proxied(),
-                    OwnerTag.of("somebody")));
+                    RecordOwnerComment.of("somebody")));
         }
         return all;
     }

@@ -28,7 +28,7 @@ import org.bolabaden.outrider.health.probe.protocols.NextProberAction;
 import org.bolabaden.outrider.health.probe.protocols.Prober;
 import org.bolabaden.outrider.health.verdicts.CheckInterval;
 import org.bolabaden.outrider.health.verdicts.ReducedCheckFrequencyPolicy;
-import org.bolabaden.outrider.health.verdicts.BusyBackendChecks;
+import org.bolabaden.outrider.health.verdicts.BusyOrDeadProber;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
 import org.bolabaden.outrider.health.verdicts.RiseFallThresholds;
@@ -61,7 +61,7 @@ public class HotPath {
 
     private final ByteBuffer answer = ByteBuffer.wrap(ANSWER.getBytes(StandardCharsets.US_ASCII));
     private final ByteBuffer scratch = ByteBuffer.allocateDirect(16_384);
-    private final DueQueue<Entry> queue = new DueQueue<>();
+    private final DueTimePriorityQueue<Entry> queue = new DueTimePriorityQueue<>();
     private final RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
     private final Backend backend = backend(Optional.empty());
     private final Prober.Source plain = source(Optional.empty());
@@ -69,7 +69,7 @@ public class HotPath {
     private HealthTracker board;
     private ProbeResult passed;
 
-    private static final class Entry extends DueQueue.Entry {}
+    private static final class Entry extends DueTimePriorityQueue.Entry {}
 
     private static Backend backend(Optional<String> body) {
         Check.Schedule schedule = new Check.Schedule(Duration.ofSeconds(2), Duration.ofMillis(500));
@@ -110,7 +110,7 @@ public class HotPath {
                 random::nextDouble,
                 change -> {},
                 new NobodyElsewhere(),
-                ReducedCheckFrequencyPolicy.CLOSE,BusyBackendChecks.NONE);
+                ReducedCheckFrequencyPolicy.CLOSE,BusyOrDeadProber.NONE);
         board.replace(List.of(backend));
         passed = new ProbeResult(
                 Instant.now(),

@@ -29,7 +29,7 @@ import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
  * Keeps the certificates of the fleet on this node while {@code certificates:} is set. Without it, the stage has no
  * thread.
  */
-public final class CertificateStage implements Stage, FleetCertificates, DiagnosticsProvider {
+public final class CertificateStage implements Stage, FleetCertificateRepository, DiagnosticsProvider {
     private final CertificateSyncWorker.Surroundings context;
     private final Runnable reportListener;
     private final Runnable orderer;

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.files.DurableDirectory;
 import org.bolabaden.outrider.support.files.FileErrorMessages;
-import org.bolabaden.outrider.support.files.MonitoredStateWriter;
+import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
@@ -30,7 +30,7 @@ final class CertificateStore {
 
     private final Path directory;
     private final EventSink events;
-    private final MonitoredStateWriter disk;
+    private final FailureReportingStateWriter disk;
     private final SortedMap<CertificateDomains, CertificateWithKey> held = new TreeMap<>();
     private final Set<CertificateDomains> unsaved = new TreeSet<>();
     private volatile List<CertificateWithKey> all = List.of();
@@ -44,7 +44,7 @@ final class CertificateStore {
     CertificateStore(Path stateDirectory, List<Path> delivered, EventSink events, Instant now) {
         this.directory = stateDirectory.resolve("certificates").resolve("held");
         this.events = events;
-        this.disk = new MonitoredStateWriter(
+        this.disk = new FailureReportingStateWriter(
                 events, "after a restart, certificates would have to be fetched or requested again");
         boolean whole = Files.isDirectory(directory) && load(directory, now);
         unsaved.clear();

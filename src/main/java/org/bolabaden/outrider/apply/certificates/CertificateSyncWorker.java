@@ -30,7 +30,7 @@ final class CertificateSyncWorker implements AutoCloseable {
 
     private final Surroundings context;
     private final CertificateStore held;
-    private final Optional<ImportDirectory> imports;
+    private final Optional<CertificateImportReader> imports;
     private final PeerCertificateFetcher fetches;
     private final CertificateDeployer delivery;
     private final PeriodicWorker worker;
@@ -59,7 +59,7 @@ final class CertificateSyncWorker implements AutoCloseable {
         this.held = held;
         this.imports = settings.certificates()
                 .flatMap(CertificateSettings::importDir)
-                .map(directory -> new ImportDirectory(directory, settings.node(), settings.caFilesOfSites()));
+                .map(directory -> new CertificateImportReader(directory, settings.node(), settings.caFilesOfSites()));
         this.fetches = new PeerCertificateFetcher(context.peers(), held);
         this.delivery = new CertificateDeployer(settings, context.files(), context.haproxyWorker());
         // Report only the exception's class and location, because a library's message could quote a key.
@@ -91,7 +91,7 @@ final class CertificateSyncWorker implements AutoCloseable {
         faults.addAll(fetches.faults());
         imports.ifPresent(directory -> faults.addAll(directory.faults()));
         context.faults().set(faults);
-        return imports.filter(ImportDirectory::isChanging).isPresent() ? UNTIL_FILES_REST : PAUSE;
+        return imports.filter(CertificateImportReader::isChanging).isPresent() ? UNTIL_FILES_REST : PAUSE;
     }
 
     private List<CertificateFault> deliver(Instant now) {

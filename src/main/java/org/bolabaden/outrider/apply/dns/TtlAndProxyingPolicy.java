@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * Decides the TTL, the proxying and the comment of this node's records.
  *
  * <p>They follow watcher.yaml, unless the user has set up the name's records by hand. An adopted record keeps its settings, and says so
- * by {@link OwnerTag#preserve}. Records beside it get the same settings and the same mark, so that the settings outlast the adopted
+ * by {@link RecordOwnerComment#preserve}. Records beside it get the same settings and the same mark, so that the settings outlast the adopted
  * record. Such a record's proxy is never switched off, since it may be the name's firewall and login.
  *
  * @param observed all address records that were read
@@ -34,7 +34,7 @@ record TtlAndProxyingPolicy(DesiredRecords wanted, List<ZoneRecord> observed) {
 
     /** Returns an existing record as it should be: this node's, not leaving, and with that address. */
     ZoneRecord corrected(ZoneRecord record, InetAddress address) {
-        OwnerTag own = mark(true, record.mark().note());
+        RecordOwnerComment own = mark(true, record.mark().note());
         if (isUsers(record)) {
             return new ZoneRecord(
                     record.id(), record.key(), address, record.ttl(), record.proxied() || wanted.proxied(), own);
@@ -59,7 +59,7 @@ record TtlAndProxyingPolicy(DesiredRecords wanted, List<ZoneRecord> observed) {
         return record.mark().node().isEmpty() || record.mark().preserve();
     }
 
-    private OwnerTag mark(boolean preserve, String note) {
-        return new OwnerTag(Optional.of(wanted.node()), false, preserve, note);
+    private RecordOwnerComment mark(boolean preserve, String note) {
+        return new RecordOwnerComment(Optional.of(wanted.node()), false, preserve, note);
     }
 }

@@ -119,7 +119,7 @@ public final class ZonePlanner {
         }
         ZoneChange adoption =
                 become(other, wish, Purpose.ADOPT, "dns.adopt is set," + " and the record has this node's address");
-        int excess = adoption.record().mark().leaving(true).text().length() - OwnerTag.LONGEST;
+        int excess = adoption.record().mark().leaving(true).text().length() - RecordOwnerComment.LONGEST;
         return excess > 0 && !other.mark().note().isEmpty()
                 ? RecordSetPlan.settled(
                         wish.key(),

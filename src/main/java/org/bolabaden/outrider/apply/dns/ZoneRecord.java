@@ -9,7 +9,7 @@ import java.net.InetAddress;
  * @param ttl in seconds
  * @param proxied whether clients come through the provider's proxy, which then sets the TTL itself
  */
-public record ZoneRecord(String id, RecordKey key, InetAddress address, int ttl, boolean proxied, OwnerTag mark) {
+public record ZoneRecord(String id, RecordKey key, InetAddress address, int ttl, boolean proxied, RecordOwnerComment mark) {
     /** Returns whether both records give resolvers the same answer, and go on doing so. */
     boolean saysTheSame(ZoneRecord other) {
         return address.equals(other.address)
@@ -18,7 +18,7 @@ public record ZoneRecord(String id, RecordKey key, InetAddress address, int ttl,
                 && mark.preserve() == other.mark.preserve();
     }
 
-    ZoneRecord marked(OwnerTag other) {
+    ZoneRecord marked(RecordOwnerComment other) {
         return new ZoneRecord(id, key, address, ttl, proxied, other);
     }
 

@@ -25,8 +25,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.SocketMisconfiguration;
 import org.bolabaden.outrider.apply.haproxy.socket.StaleSocketDetector;
 import org.bolabaden.outrider.apply.haproxy.sync.ConfigMismatchWarnings;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
-import org.bolabaden.outrider.apply.haproxy.sync.ManagedServices;
-import org.bolabaden.outrider.apply.haproxy.sync.PreviousRunOverrides;
+import org.bolabaden.outrider.apply.haproxy.sync.ManagedAndUnmatchedServices;
+import org.bolabaden.outrider.apply.haproxy.sync.ServerOverridesBeforeRestart;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconciliationSnapshot;
 import org.bolabaden.outrider.apply.haproxy.traffic.BalancingConfigReader;
@@ -93,7 +93,7 @@ public final class HaproxyStage implements Stage, DiagnosticsProvider {
                 new HaproxyConfigLocator(
                         settings.haproxy().config(),
                         ours.stream().map(NodeSettings.Template::output).toList()),
-                PreviousRunOverrides.in(settings.stateDir(), upgraded, events),
+                ServerOverridesBeforeRestart.in(settings.stateDir(), upgraded, events),
                 events,
                 listeners.applier(),
                 listeners.meeting(),
@@ -102,7 +102,7 @@ public final class HaproxyStage implements Stage, DiagnosticsProvider {
         if (settings.haproxy().observed()) {
             applier.onlyObserve();
         }
-        unrendered = ManagedServices.unrendered(settings.templates());
+        unrendered = ManagedAndUnmatchedServices.unrendered(settings.templates());
         passiveChecks = new PassiveChecks(runtime, applier, listeners.traffic(), events);
         sessions = new BackendSessionCounter(runtime, master, applier);
         requests = new HaproxyRequestCounter(runtime, applier);
@@ -228,13 +228,13 @@ public final class HaproxyStage implements Stage, DiagnosticsProvider {
     }
 
     /** Returns which services are steered in a hand-written haproxy.cfg. */
-    public ManagedServices steering() {
+    public ManagedAndUnmatchedServices steering() {
         if (applier.socketFault().isPresent()) {
-            return ManagedServices.NONE;
+            return ManagedAndUnmatchedServices.NONE;
         }
         return applier.comparison()
-                .map(compared -> ManagedServices.of(compared, unrendered))
-                .orElse(ManagedServices.NONE);
+                .map(compared -> ManagedAndUnmatchedServices.of(compared, unrendered))
+                .orElse(ManagedAndUnmatchedServices.NONE);
     }
 
     /** Returns what differs between services.yaml and a hand-written haproxy.cfg. */

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
 import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouters;
-import org.bolabaden.outrider.fleet.traefik.PlannedExtraProxyFiles;
+import org.bolabaden.outrider.fleet.traefik.PlannedRouterCaAndDrainFiles;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -58,11 +58,11 @@ public final class RouterAndCertificateWriter implements Stage, DiagnosticsProvi
     private volatile boolean closed;
 
     // The next three fields are guarded by this object's lock.
-    private Wanted wanted = new Wanted(0, PlannedExtraProxyFiles.NONE);
-    private PlannedExtraProxyFiles written = PlannedExtraProxyFiles.NONE;
+    private Wanted wanted = new Wanted(0, PlannedRouterCaAndDrainFiles.NONE);
+    private PlannedRouterCaAndDrainFiles written = PlannedRouterCaAndDrainFiles.NONE;
     private long writtenPlan;
 
-    private record Wanted(long plan, PlannedExtraProxyFiles files) {}
+    private record Wanted(long plan, PlannedRouterCaAndDrainFiles files) {}
 
     private interface Writing {
         void write() throws IOException;
@@ -86,7 +86,7 @@ public final class RouterAndCertificateWriter implements Stage, DiagnosticsProvi
     }
 
     /** Takes the files of a new plan. Never blocks. */
-    public synchronized void follow(long plan, PlannedExtraProxyFiles files) {
+    public synchronized void follow(long plan, PlannedRouterCaAndDrainFiles files) {
         boolean same = Objects.equals(files, wanted.files()) && Objects.equals(files, written);
         wanted = new Wanted(plan, files);
         if (same) {
@@ -135,7 +135,7 @@ public final class RouterAndCertificateWriter implements Stage, DiagnosticsProvi
     }
 
     /** Writes every file that can be written, and returns the first fault. */
-    private Optional<String> writeRouters(PlannedExtraProxyFiles files) {
+    private Optional<String> writeRouters(PlannedRouterCaAndDrainFiles files) {
         List<String> faults = new ArrayList<>();
         printed.of(List.of(files.routers()), files::texts)
                 .forEach((file, text) -> faultOf(() -> write(files.rendered(), file, text))
@@ -154,7 +154,7 @@ public final class RouterAndCertificateWriter implements Stage, DiagnosticsProvi
         }
     }
 
-    private static void write(PlannedExtraProxyFiles.Authorities copy) throws IOException {
+    private static void write(PlannedRouterCaAndDrainFiles.Authorities copy) throws IOException {
         byte[] content = copy.pem().getBytes(StandardCharsets.US_ASCII);
         if (!Files.exists(copy.file()) || !Arrays.equals(Files.readAllBytes(copy.file()), content)) {
             try (AtomicFile.Pending pending = AtomicFile.prepare(copy.file(), content)) {
@@ -164,7 +164,7 @@ public final class RouterAndCertificateWriter implements Stage, DiagnosticsProvi
     }
 
     /** The file holds a 1, because keepalived multiplies its content by a weight. */
-    private static void write(PlannedExtraProxyFiles.DrainFlag flag) throws IOException {
+    private static void write(PlannedRouterCaAndDrainFiles.DrainFlag flag) throws IOException {
         if (flag.drained() == Files.exists(flag.file())) {
             return;
         }

@@ -36,7 +36,7 @@ import org.bolabaden.outrider.support.names.HostName;
  *       nor the direct one. This holds after that router has gone, since a stopped container takes its router along.
  *   <li>If the user's routers guard some paths, Outrider leaves these paths out and writes no direct router.
  *   <li>If they guard nothing, they come first and Outrider's router takes the rest, unless services.yaml guards the
- *       service: see {@link RouterRanking}.
+ *       service: see {@link RouterPriorityPlanner}.
  *   <li>A service whose middlewares name a login, or are set to an empty list, gets all its routers: the user has
  *       decided.
  * </ul>
@@ -49,7 +49,7 @@ final class RouterPlanner {
     private final UserTraefikConfiguration existing;
 
     private final TraefikRules rules;
-    private final PriorityAboveCatchAll floor;
+    private final CatchAllShadowingResolver floor;
     private final Map<String, List<UserDefinedRouter>> byHost = new HashMap<>();
     private final List<UserDefinedRouter> wildcardRouters = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
@@ -61,7 +61,7 @@ final class RouterPlanner {
             List<UserDefinedRouter> before,
             Collection<Service> services) {
         this.rules = new TraefikRules(services);
-        this.floor = new PriorityAboveCatchAll(existing, services);
+        this.floor = new CatchAllShadowingResolver(existing, services);
         this.settings = settings;
         this.existing = existing;
 
@@ -269,7 +269,7 @@ final class RouterPlanner {
         int length = new OfService(true, true, true, 0, except, middlewares)
                 .rule(rules.ofNames(service))
                 .length();
-        RouterRanking.Rank rank = new RouterRanking(service, hosts, taking, existing, notes::add).rank(length);
+        RouterPriorityPlanner.Rank rank = new RouterPriorityPlanner(service, hosts, taking, existing, notes::add).rank(length);
         int priority = Math.max(rank.priority(), floor.above(hosts, rank.priority() == 0 ? length : rank.priority()));
         return new OfService(true, guarding.isEmpty(), harmless && rank.alone(), priority, except, middlewares);
     }
@@ -299,7 +299,7 @@ final class RouterPlanner {
                 : remedy(guard);
         // If services.yaml guards some paths of the host, requests for them are refused, since the user's router lacks
         // that guard.
-        boolean refused = new RouterRanking(service, hosts(service), List.of(), existing, notes::add).guardsPaths();
+        boolean refused = new RouterPriorityPlanner(service, hosts(service), List.of(), existing, notes::add).guardsPaths();
         notes.add(new Note(
                 service.name().value(),
                 true,

@@ -60,7 +60,7 @@ record RedeployAffectedBackends(
             String name,
             List<ServiceJson.Service> services,
             List<DiscoveredRoutesJson.Application> applications,
-            LeftoverDrains left)
+            FailedRedeployDrains left)
             throws IOException {
         List<Candidate> all = candidates(services, applications);
         List<Candidate> found = all.stream().filter(one -> one.isCalled(name)).toList();
@@ -78,7 +78,7 @@ record RedeployAffectedBackends(
                 name, named.stream().map(ServiceJson.Service::name).collect(Collectors.toSet()));
         List<ServiceJson.Service> own = services.stream()
                 .filter(service -> (named.contains(service) && !runsOnlyElsewhere(service))
-                        || leftOut.stream().map(LeftoverDrains::service).anyMatch(service.name()::equals))
+                        || leftOut.stream().map(FailedRedeployDrains::service).anyMatch(service.name()::equals))
                 .toList();
         if (own.isEmpty()) {
             throw new IOException(

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.DrainText;
 import org.bolabaden.outrider.report.api.json.DrainsJson.Drain;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
-import org.bolabaden.outrider.report.verdict.RedeployAlertGrace;
+import org.bolabaden.outrider.report.verdict.RedeployAlertSuppression;
 import org.bolabaden.outrider.support.observe.Traffic;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -124,7 +124,7 @@ final class Redeployment {
                     path(backend),
                     JsonNodeFactory.instance
                             .objectNode()
-                            .put("reason", RedeployAlertGrace.REDEPLOY)
+                            .put("reason", RedeployAlertSuppression.REDEPLOY)
                             .put("for", LONGEST_DRAIN)
                             .put("move_primary", true));
             drained.add(backend);
@@ -210,7 +210,7 @@ final class Redeployment {
             for (String one : drained) {
                 sidecar.put(
                         path(one),
-                        JsonNodeFactory.instance.objectNode().put("reason", LeftoverDrains.reason(target.name())));
+                        JsonNodeFactory.instance.objectNode().put("reason", FailedRedeployDrains.reason(target.name())));
             }
             terminal.say("it stays drained on this node; to send it traffic anyway: " + undrainCommands());
         } catch (SidecarClient.RefusedException refused) {

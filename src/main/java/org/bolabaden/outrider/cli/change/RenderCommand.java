@@ -1,11 +1,11 @@
 package org.bolabaden.outrider.cli.change;
 
 import java.util.List;
-import org.bolabaden.outrider.apply.render.OutputUpdater;
+import org.bolabaden.outrider.apply.render.ConfigFileUpdater;
 import org.bolabaden.outrider.apply.render.RenderPreview;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
-import org.bolabaden.outrider.cli.offline.CliComputedRoutingPlan;
+import org.bolabaden.outrider.cli.offline.OfflineProxyConfigPlan;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import picocli.CommandLine.Command;
@@ -64,7 +64,7 @@ public final class RenderCommand extends JsonOutputBaseCommand {
 
     private int preview(Terminal terminal) throws Exception {
         List<RenderPreview> previews = ProgressSpinner.during(terminal, "rendering and checking", () -> {
-            CliComputedRoutingPlan offline = CliComputedRoutingPlan.load(files());
+            OfflineProxyConfigPlan offline = OfflineProxyConfigPlan.load(files());
             offline.shrunk().ifPresent(line -> terminal.remark("warning: " + line));
             return offline.previews();
         });
@@ -77,16 +77,16 @@ public final class RenderCommand extends JsonOutputBaseCommand {
         return previews.stream().allMatch(preview -> preview.problems().isEmpty()) ? exit : BAD_USAGE;
     }
 
-    private CliComputedRoutingPlan.Delivery delivery() throws Exception {
-        CliComputedRoutingPlan offline = CliComputedRoutingPlan.load(files());
+    private OfflineProxyConfigPlan.Delivery delivery() throws Exception {
+        OfflineProxyConfigPlan offline = OfflineProxyConfigPlan.load(files());
         boolean shrinks =
                 allowShrink || (force && !overwrite && offline.shrunk().isPresent() && !holdsFiles(offline));
         boolean overwrites = overwrite || (force && !shrinks);
         return (shrinks ? offline : offline.believable())
-                .delivery(overwrites ? OutputUpdater.Mode.FORCE : OutputUpdater.Mode.NORMAL);
+                .delivery(overwrites ? ConfigFileUpdater.Mode.FORCE : ConfigFileUpdater.Mode.NORMAL);
     }
 
-    private static boolean holdsFiles(CliComputedRoutingPlan offline) {
+    private static boolean holdsFiles(OfflineProxyConfigPlan offline) {
         return offline.previews().stream().anyMatch(preview -> preview.held().isPresent());
     }
 }

@@ -3,17 +3,17 @@ package org.bolabaden.outrider.cli.change;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.List;
-import org.bolabaden.outrider.apply.render.OutputUpdater;
+import org.bolabaden.outrider.apply.render.ConfigFileUpdater;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
-import org.bolabaden.outrider.cli.offline.CliComputedRoutingPlan;
+import org.bolabaden.outrider.cli.offline.OfflineProxyConfigPlan;
 import org.bolabaden.outrider.cli.offline.LoadedConfiguration;
 import org.bolabaden.outrider.cli.offline.SidecarHaproxySocketLookup;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.running.PinnedRegistry;
+import org.bolabaden.outrider.config.registry.running.RollbackPinnedRegistry;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.running.SavedRegistry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -69,13 +69,13 @@ public final class RollbackCommand extends JsonOutputBaseCommand {
                     sidecar);
         } catch (SidecarClient.NotRunningException notRunning) {
             Registry pinned = history.pinned(settings)
-                    .map(PinnedRegistry::lastGood)
+                    .map(RollbackPinnedRegistry::lastGood)
                     .orElseThrow(() ->
                             new IllegalStateException("the version chosen for the rollback is no longer in state_dir"))
                     .registry();
-            CliComputedRoutingPlan offline = CliComputedRoutingPlan.of(new LoadedConfiguration(settings, pinned));
+            OfflineProxyConfigPlan offline = OfflineProxyConfigPlan.of(new LoadedConfiguration(settings, pinned));
             return printer.print(ProgressSpinner.during(
-                    terminal, "rendering, checking and reloading", () -> offline.delivery(OutputUpdater.Mode.NORMAL)));
+                    terminal, "rendering, checking and reloading", () -> offline.delivery(ConfigFileUpdater.Mode.NORMAL)));
         }
     }
 

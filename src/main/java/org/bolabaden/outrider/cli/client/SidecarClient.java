@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.report.api.json.StatusJson;
-import org.bolabaden.outrider.support.http.ByteConnection;
+import org.bolabaden.outrider.support.http.BlockingConnection;
 import org.bolabaden.outrider.support.http.HttpExchange;
 import org.bolabaden.outrider.support.http.UnixConnection;
 import org.bolabaden.outrider.support.json.JsonTrees;
@@ -158,13 +158,13 @@ public final class SidecarClient {
 
     /** Sends the request and returns the response body, which the caller must close. */
     private HttpExchange answer(Request request) throws IOException {
-        Optional<ByteConnection> unix = unixSocket(request);
+        Optional<BlockingConnection> unix = unixSocket(request);
         Map<String, String> headers =
                 new HashMap<>(Map.of("Host", settings.api().listen().toString(), "Accept", request.accept()));
         if (request.changes()) {
             headers.put("Content-Type", "application/json");
         }
-        ByteConnection connection = unix.isPresent() ? unix.get() : tcp(request, headers);
+        BlockingConnection connection = unix.isPresent() ? unix.get() : tcp(request, headers);
         HttpExchange exchange = new HttpExchange(connection);
         try {
             int status = status(exchange, request, headers);
@@ -200,7 +200,7 @@ public final class SidecarClient {
     /**
      * Connects to the sidecar's UNIX socket. Returns empty if no process listens there or this user may not open it.
      */
-    private Optional<ByteConnection> unixSocket(Request request) {
+    private Optional<BlockingConnection> unixSocket(Request request) {
         return settings.commandSocket().flatMap(socket -> {
             try {
                 return Optional.of(UnixConnection.open(socket, request.timeoutMillis()));
@@ -210,7 +210,7 @@ public final class SidecarClient {
         });
     }
 
-    private ByteConnection tcp(Request request, Map<String, String> headers) throws IOException {
+    private BlockingConnection tcp(Request request, Map<String, String> headers) throws IOException {
         SidecarTcpConnection connection;
         try {
             connection = SidecarTcpConnection.open(settings, TIMEOUT_MS, request.timeoutMillis());
@@ -249,7 +249,7 @@ public final class SidecarClient {
             throw new IOException(unreadable.getMessage() + remedy(), unreadable);
         }
         if (settings.api().tls().isEmpty()) {
-            PlaintextTokenPolicy.require(connection.remote(), file, settings);
+            TokenWithoutTlsPolicy.require(connection.remote(), file, settings);
         }
         return token;
     }

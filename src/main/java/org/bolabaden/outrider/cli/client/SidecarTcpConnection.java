@@ -7,14 +7,14 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
-import org.bolabaden.outrider.config.registry.MachineAddresses;
+import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.support.http.ByteConnection;
+import org.bolabaden.outrider.support.http.BlockingConnection;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.tls.PemFiles;
 
 /** A connection to the sidecar over {@code api.listen}, with TLS if the sidecar uses it. */
-final class SidecarTcpConnection implements ByteConnection {
+final class SidecarTcpConnection implements BlockingConnection {
     // A watcher.yaml may be another node's, as on a laptop or in a backup. Only this variable sends a command to
     // another machine.
     private static final String ELSEWHERE = "OUTRIDER_API_LISTEN";
@@ -55,7 +55,7 @@ final class SidecarTcpConnection implements ByteConnection {
     private static boolean isOfThisMachine(InetAddress address) {
         return address.isLoopbackAddress()
                 || address.isAnyLocalAddress()
-                || MachineAddresses.read().has(address.getHostAddress().replaceFirst("%.*", ""));
+                || LocalInterfaceAddresses.read().has(address.getHostAddress().replaceFirst("%.*", ""));
     }
 
     // The host name in the certificate is not verified. Either the exact certificate is compared, or it is signed by

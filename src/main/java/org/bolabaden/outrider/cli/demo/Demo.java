@@ -81,7 +81,7 @@ public final class Demo {
     private Optional<DemoFleet> fleet(InstalledPrograms programs, Path directory, List<DemoNode> nodes) {
         if (options.proxy() != DemoProxyKind.haproxy) {
             if (programs.traefik().isPresent()) {
-                return Optional.of(new TraefikFleet(programs.traefik().get(), programs.haproxy(), directory, nodes));
+                return Optional.of(new TraefikDemoFleet(programs.traefik().get(), programs.haproxy(), directory, nodes));
             }
             out.print("demo: " + InstalledPrograms.NO_TRAEFIK);
         }
@@ -92,7 +92,7 @@ public final class Demo {
             out.print("demo: " + InstalledPrograms.NO_HAPROXY
                     + ", so the nodes have no proxy: install the package haproxy");
         }
-        return programs.haproxy().map(haproxy -> new HaproxyFleet(haproxy, directory, nodes));
+        return programs.haproxy().map(haproxy -> new HaproxyDemoFleet(haproxy, directory, nodes));
     }
 
     private Outcome show(RunningDemo demo, InstalledPrograms programs, Path directory)

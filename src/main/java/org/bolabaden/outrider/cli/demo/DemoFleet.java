@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The demo's three nodes, whose visitors all reach a Traefik or all reach a HAProxy. */
-sealed interface DemoFleet permits HaproxyFleet, TraefikFleet {
+sealed interface DemoFleet permits HaproxyDemoFleet, TraefikDemoFleet {
     List<DemoNode> nodes();
 
     /** The ports that each node needs at its address. */

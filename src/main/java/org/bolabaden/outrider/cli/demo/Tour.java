@@ -79,7 +79,7 @@ final class Tour {
         out.print(table.text());
         List<String> names = demo.names();
         AtomicInteger turn = new AtomicInteger();
-        try (LoopingClients clients = new LoopingClients(
+        try (FailureCountingClients clients = new FailureCountingClients(
                 demo.nodes(), node -> demo.ask(node, names.get(turn.getAndIncrement() % names.size())))) {
             wait.forValue("requests to succeed consistently", clients::steadySince);
             tell("All nodes answer " + took + " after the start. Since then " + clients.failures("requests"));
@@ -92,7 +92,7 @@ final class Tour {
     }
 
     private void killBackend() throws MissedException {
-        try (LoopingClients clients = clientsOf(SITE)) {
+        try (FailureCountingClients clients = clientsOf(SITE)) {
             Instant since = Instant.now();
             tell(SITE + " on " + victim.name() + " gets SIGKILL ...");
             long began = kill(victim.job(demo.fleet().siteJob()), clients);
@@ -110,7 +110,7 @@ final class Tour {
         wait.until("the Sentinels to know each other and both replicas", redis::canFailOver);
         DemoNode old = wait.forValue("a primary", redis::primary);
         Instant since = Instant.now();
-        try (LoopingClients clients = clientsOf(DemoRedis.NAME)) {
+        try (FailureCountingClients clients = clientsOf(DemoRedis.NAME)) {
             tell("Redis on %s gets SIGKILL. The Sentinels wait %d s before they vote ..."
                     .formatted(old.name(), DemoRedis.DOWN_AFTER.toSeconds()));
             long began = kill(old.job(DemoRedis.NAME), clients);
@@ -126,7 +126,7 @@ final class Tour {
     }
 
     /** Kills the process under running clients, and returns the {@link System#nanoTime} of that. */
-    private long kill(String job, LoopingClients clients) throws MissedException {
+    private long kill(String job, FailureCountingClients clients) throws MissedException {
         wait.until("successful requests before killing the process", clients::areServed);
         long began = System.nanoTime();
         demo.processes().kill(job);
@@ -134,8 +134,8 @@ final class Tour {
         return began;
     }
 
-    private LoopingClients clientsOf(String name) {
-        return new LoopingClients(demo.nodes(), node -> demo.ask(node, name));
+    private FailureCountingClients clientsOf(String name) {
+        return new FailureCountingClients(demo.nodes(), node -> demo.ask(node, name));
     }
 
     private String event(Instant since, String pattern) throws MissedException {

@@ -13,10 +13,10 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.warnings.InsecureAccessWarnings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.secret.FileOwnerAndMode;
-import org.bolabaden.outrider.support.secret.UnsafeFileWriteAccess;
+import org.bolabaden.outrider.support.secret.UntrustedWritablePath;
 
 /**
  * Checks this machine for files, sockets and listeners that are open to too many users. {@link InsecureAccessWarnings} has the
@@ -40,18 +40,18 @@ final class InsecureAccessAudit {
             read.removeIf(Files::notExists);
             read.add(where);
             lines.addAll(InsecureAccessWarnings.of(
-                    settings, registry, files.distribution().orElse(RegistryDistributionSettings.NONE)));
+                    settings, registry, files.distribution().orElse(ServicesYamlSyncSettings.NONE)));
             lines.addAll(InsecureAccessWarnings.ofFiles(settings, registry, read, path -> writers(path, trusted)));
         }
         lines.addAll(InsecureAccessWarnings.ofSockets(
                 settings,
-                socket -> UnsafeFileWriteAccess.isForEverybody(
+                socket -> UntrustedWritablePath.isForEverybody(
                         FileOwnerAndMode.of(socket), FileOwnerAndMode.above(socket))));
         return lines;
     }
 
-    private static Optional<UnsafeFileWriteAccess> writers(Path path, Set<Integer> trusted) {
-        return UnsafeFileWriteAccess.of(FileOwnerAndMode.of(path), FileOwnerAndMode.above(path), trusted);
+    private static Optional<UntrustedWritablePath> writers(Path path, Set<Integer> trusted) {
+        return UntrustedWritablePath.of(FileOwnerAndMode.of(path), FileOwnerAndMode.above(path), trusted);
     }
 
     /**

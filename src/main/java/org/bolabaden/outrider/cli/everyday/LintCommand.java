@@ -24,13 +24,13 @@ import org.bolabaden.outrider.apply.render.model.BasicAuthFile;
 import org.bolabaden.outrider.apply.render.model.RateLimitWarnings;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.apply.traefik.TraefikSnapshotRouterPlanner;
+import org.bolabaden.outrider.apply.traefik.PolledTraefikRouterPlanProvider;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.GettingStartedHint;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
-import org.bolabaden.outrider.cli.command.UnsafeProxyReleases;
+import org.bolabaden.outrider.cli.command.VulnerableProxyVersions;
 import org.bolabaden.outrider.cli.offline.BackendHealthSnapshot;
-import org.bolabaden.outrider.cli.offline.CliComputedRoutingPlan;
+import org.bolabaden.outrider.cli.offline.OfflineProxyConfigPlan;
 import org.bolabaden.outrider.cli.offline.SidecarHaproxySocketLookup;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigFileKind;
@@ -43,11 +43,11 @@ import org.bolabaden.outrider.config.registry.load.warnings.NodeNameWarnings;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.replicas.RedisPoolHeuristics;
+import org.bolabaden.outrider.health.replicas.LikelyRedisPoolDetector;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.sidecar.ProxyConfigUpdaterFactory;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -128,7 +128,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
         NodeSettings settings = files.settings();
         if (fetched.isEmpty()) {
             boolean pulled = files.distribution()
-                    .flatMap(RegistryDistributionSettings::git)
+                    .flatMap(ServicesYamlSyncSettings::git)
                     .isPresent();
             warn(List.of("services.yaml is not checked: "
                     + (pulled
@@ -146,14 +146,14 @@ public final class LintCommand extends JsonOutputBaseCommand {
                 settings.templates(), System.getenv().getOrDefault("PATH", "")));
         Registry registry = fetched.get();
         warn(
-                CliComputedRoutingPlan.shrunk(
+                OfflineProxyConfigPlan.shrunk(
                                 settings, registry, new RegistryHistory(files, settings.stateDir(), event -> {}))
                         .stream()
                         .toList());
         warn(ConfigurationWarnings.of(settings, registry));
         warn(MissingHaproxySocketWarning.of(settings, registry).stream().toList());
         warn(NodeNameWarnings.of(settings, registry));
-        warn(RedisPoolHeuristics.warnings(registry));
+        warn(LikelyRedisPoolDetector.warnings(registry));
         warn(IgnoredServicesFileWarning.of(settings).stream().toList());
         warn(BasicAuthFile.faultsOf(registry.services().values(), settings));
         Optional<ActualState> haproxy = runningHaproxy(settings);
@@ -170,7 +170,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
                         + " merge them, then delete the copy")
                 .toList());
         Plan plan = BackendHealthSnapshot.of(registry, Optional.empty()).plan(settings, registry, Drains.NONE);
-        TraefikSnapshotRouterPlanner traefik = TraefikSnapshotRouterPlanner.asked(settings);
+        PolledTraefikRouterPlanProvider traefik = PolledTraefikRouterPlanProvider.asked(settings);
         Function<Template, TemplateModel> models = TemplateModelBuilder.of(settings, registry.version(), plan, traefik);
         warn(traefik.notes());
         templates.stream()
@@ -250,8 +250,8 @@ public final class LintCommand extends JsonOutputBaseCommand {
     }
 
     /** Returns a warning for the running HAProxy and for the running Traefik if its release is unsafe. */
-    private static List<String> releaseWarnings(Optional<ActualState> haproxy, TraefikSnapshotRouterPlanner traefik) {
-        UnsafeProxyReleases known = UnsafeProxyReleases.read();
+    private static List<String> releaseWarnings(Optional<ActualState> haproxy, PolledTraefikRouterPlanProvider traefik) {
+        VulnerableProxyVersions known = VulnerableProxyVersions.read();
         return Stream.of(
                         haproxy.flatMap(
                                 actual -> known.doubt("HAProxy", actual.worker().version())),

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.load.ConfigFileKind;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.load.warnings.SecretPaths;
+import org.bolabaden.outrider.config.registry.load.warnings.SecretFilePaths;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 
@@ -60,7 +60,7 @@ final class LintPathResolver {
             }
             List<Path> parts = new ArrayList<>(List.of(Path.of(files.location(), "secrets.env")));
             files.lint(
-                    registry -> parts.addAll(SecretPaths.of(settings, registry).values()));
+                    registry -> parts.addAll(SecretFilePaths.of(settings, registry).values()));
             parts.addAll(files.watched());
             settings.templates().forEach(template -> parts.add(Path.of(template.input())));
             return parts.stream().anyMatch(part -> isSame(part, file));

@@ -135,8 +135,8 @@ public final class RunCommand extends BaseCommand {
 
     private Function<RecordedEvent, String> logLine(NodeSettings settings) {
         Terminal terminal = terminal().withPlainCodes();
-        return !json && TerminalLog.isWanted(terminal)
-                ? new TerminalLog(terminal, settings.api())::line
+        return !json && TerminalEventLogFormatter.isWanted(terminal)
+                ? new TerminalEventLogFormatter(terminal, settings.api())::line
                 : new EventJson(settings.node().value())::line;
     }
 

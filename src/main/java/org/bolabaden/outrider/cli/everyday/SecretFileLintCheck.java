@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.load.warnings.SecretPaths;
+import org.bolabaden.outrider.config.registry.load.warnings.SecretFilePaths;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.secret.SecretFile;
 import org.bolabaden.outrider.support.secret.SecretWarnings;
@@ -23,7 +23,7 @@ final class SecretFileLintCheck {
         // directory. Other users are not meant to read them.
         boolean asSidecar = Files.isWritable(settings.stateDir());
         List<String> lines = new ArrayList<>();
-        SecretPaths.of(settings, registry)
+        SecretFilePaths.of(settings, registry)
                 .forEach((setting, file) ->
                         doubts(setting, file, asSidecar).forEach(doubt -> lines.add(setting + ": " + doubt)));
         return lines;

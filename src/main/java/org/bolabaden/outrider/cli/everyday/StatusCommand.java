@@ -10,7 +10,7 @@ import org.bolabaden.outrider.cli.client.Json;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.inspect.IncidentsCommand;
-import org.bolabaden.outrider.cli.terminal.FullScreen;
+import org.bolabaden.outrider.cli.terminal.AlternateScreen;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.OverallStatusText;
 import org.bolabaden.outrider.cli.text.StatusTable;
@@ -136,7 +136,7 @@ public final class StatusCommand extends JsonOutputBaseCommand {
                 table
                         ? wrapping(printer(new StatusTable(
                                 status, services.stream().filter(shown(client)).toList())))
-                        : fitting(new ShortStatus(status, services)));
+                        : fitting(new StatusSummaryPrinter(status, services)));
     }
 
     private Consumer<Terminal> printer(StatusTable table) {
@@ -147,17 +147,17 @@ public final class StatusCommand extends JsonOutputBaseCommand {
     private static Consumer<Terminal> wrapping(Consumer<Terminal> printing) {
         return terminal -> {
             if (terminal.people()) {
-                terminal.wrapped(printing, FullScreen.size().columns()).forEach(terminal::say);
+                terminal.wrapped(printing, AlternateScreen.size().columns()).forEach(terminal::say);
             } else {
                 printing.accept(terminal);
             }
         };
     }
 
-    private static Consumer<Terminal> fitting(ShortStatus status) {
+    private static Consumer<Terminal> fitting(StatusSummaryPrinter status) {
         return terminal -> {
             if (terminal.people()) {
-                status.lines(terminal, FullScreen.size()).forEach(terminal::say);
+                status.lines(terminal, AlternateScreen.size()).forEach(terminal::say);
             } else {
                 status.print(terminal);
             }

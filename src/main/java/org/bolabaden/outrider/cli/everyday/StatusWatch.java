@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.cli.terminal.FullScreen;
+import org.bolabaden.outrider.cli.terminal.AlternateScreen;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
 import org.bolabaden.outrider.report.api.json.StatusJson;
@@ -28,16 +28,16 @@ final class StatusWatch {
 
     /** Redraws the status until the thread is interrupted or the program ends. */
     void run() throws InterruptedException {
-        try (FullScreen screen = new FullScreen(terminal)) {
+        try (AlternateScreen screen = new AlternateScreen(terminal)) {
             while (true) {
-                FullScreen.Size size = FullScreen.size();
+                AlternateScreen.Size size = AlternateScreen.size();
                 screen.show(frame(size), size);
                 Thread.sleep(REFRESH_MS);
             }
         }
     }
 
-    private List<String> frame(FullScreen.Size size) {
+    private List<String> frame(AlternateScreen.Size size) {
         String failure = "";
         try {
             last = new StatusWatchFrame(

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.bolabaden.outrider.cli.terminal.FullScreen;
+import org.bolabaden.outrider.cli.terminal.AlternateScreen;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.StatusTable;
 import org.bolabaden.outrider.report.api.json.ServiceJson.Service;
@@ -25,7 +25,7 @@ record StatusWatchFrame(StatusJson.Status status, List<Service> services, Instan
      *
      * @param failure why the sidecar no longer answers; empty if it answers
      */
-    List<String> lines(Terminal terminal, FullScreen.Size size, String failure, Instant now) {
+    List<String> lines(Terminal terminal, AlternateScreen.Size size, String failure, Instant now) {
         List<String> lines = new ArrayList<>();
         if (!failure.isEmpty()) {
             lines.addAll(terminal.wrapped(
@@ -55,7 +55,7 @@ record StatusWatchFrame(StatusJson.Status status, List<Service> services, Instan
 
     /** Adds as many lines of the next service as fit, and a count of the services that are not shown in full. */
     private static List<String> cut(
-            List<String> lines, List<String> block, int left, FullScreen.Size size, Terminal terminal) {
+            List<String> lines, List<String> block, int left, AlternateScreen.Size size, Terminal terminal) {
         int room = Math.max(0, size.lines() - 1 - lines.size());
         // A service's name without any backend is useless, so show at least two lines or none.
         int shown = room >= 2 ? Math.min(room, block.size()) : 0;

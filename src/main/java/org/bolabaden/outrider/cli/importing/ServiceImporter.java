@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult;
 import org.bolabaden.outrider.cli.importing.traefik.RunningTraefikConfig;
-import org.bolabaden.outrider.cli.importing.traefik.TraefikImport;
+import org.bolabaden.outrider.cli.importing.traefik.TraefikConfigImporter;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.fleet.docker.Container;
@@ -28,9 +28,9 @@ public record ServiceImporter(String node, RunningTraefikConfig traefik) {
     public List<ImportResult> ofFiles(
             List<SourceFile> sources, Map<String, String> environment, ComposeConfigRunner compose)
             throws ConfigurationException {
-        ImportSources files = ImportSources.read(sources);
+        ClassifiedImportFiles files = ClassifiedImportFiles.read(sources);
         List<ComposeProject> projects = ComposeProject.read(files.others(), environment, compose);
-        List<ImportResult> found = TraefikImport.read(
+        List<ImportResult> found = TraefikConfigImporter.read(
                 files.statics(),
                 files.dynamics(),
                 projects.stream()
@@ -44,7 +44,7 @@ public record ServiceImporter(String node, RunningTraefikConfig traefik) {
 
     /** Returns the comment that stands above the import of these files; empty if they need none. */
     public static String heading(List<SourceFile> sources) {
-        return sources.stream().anyMatch(ImportSources::isHaproxy) ? """
+        return sources.stream().anyMatch(ClassifiedImportFiles::isHaproxy) ? """
                 # This file replaces haproxy.cfg. Comments below list what was not imported, such as backup servers.
                 # To keep your haproxy.cfg, import nothing. This command manages its backends and servers as they are:
                 #   outrider run --haproxy SOCKET
@@ -53,6 +53,6 @@ public record ServiceImporter(String node, RunningTraefikConfig traefik) {
 
     /** Imports the containers that Docker lists. */
     public List<ImportResult> ofContainers(List<Container> containers) {
-        return TraefikImport.read(List.of(), List.of(), containers, List.of(), traefik, node);
+        return TraefikConfigImporter.read(List.of(), List.of(), containers, List.of(), traefik, node);
     }
 }

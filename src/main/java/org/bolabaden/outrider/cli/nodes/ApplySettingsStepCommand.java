@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Properties;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.config.registry.edit.NodeSettingsRewriter;
+import org.bolabaden.outrider.config.registry.edit.SettingsForPeerRewriter;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -33,7 +33,7 @@ abstract class ApplySettingsStepCommand extends BaseCommand {
 
         @Override
         public Integer call() throws IOException {
-            NodeSettingsRewriter translation = new NodeSettingsRewriter(host(source), host(directory));
+            SettingsForPeerRewriter translation = new SettingsForPeerRewriter(host(source), host(directory));
             try {
                 rewrite(directory.resolve("base"), translation);
                 rewrite(directory.resolve("next"), translation);
@@ -45,9 +45,9 @@ abstract class ApplySettingsStepCommand extends BaseCommand {
             return FINE;
         }
 
-        private static void rewrite(Path copy, NodeSettingsRewriter translation) throws IOException {
+        private static void rewrite(Path copy, SettingsForPeerRewriter translation) throws IOException {
             for (Map.Entry<String, String> file :
-                    NodeSettingsSnapshot.read(copy).texts().entrySet()) {
+                    NodeConfigFilesSnapshot.read(copy).texts().entrySet()) {
                 String text = translation.of(file.getKey(), file.getValue());
                 if (!text.equals(file.getValue())) {
                     Files.writeString(copy.resolve(file.getKey()), text);
@@ -55,10 +55,10 @@ abstract class ApplySettingsStepCommand extends BaseCommand {
             }
         }
 
-        private static NodeSettingsRewriter.Host host(Path node) throws IOException {
+        private static SettingsForPeerRewriter.Host host(Path node) throws IOException {
             Properties facts = new Properties();
             facts.load(new StringReader(Files.readString(node.resolve("facts"))));
-            return new NodeSettingsRewriter.Host(
+            return new SettingsForPeerRewriter.Host(
                     facts.getProperty("NODE", ""),
                     facts.getProperty("NODE_ADDRESS", ""),
                     facts.getProperty("PUBLIC_ADDRESS", ""),
@@ -78,9 +78,9 @@ abstract class ApplySettingsStepCommand extends BaseCommand {
         @Override
         public Integer call() throws IOException {
             Terminal terminal = terminal();
-            NodeSettingsSnapshot present = NodeSettingsSnapshot.read(directory.resolve("present"));
-            NodeSettingsSnapshot merged = NodeSettingsSnapshot.read(directory.resolve("merged"));
-            NodeSettingsSnapshot next = NodeSettingsSnapshot.read(directory.resolve("next"));
+            NodeConfigFilesSnapshot present = NodeConfigFilesSnapshot.read(directory.resolve("present"));
+            NodeConfigFilesSnapshot merged = NodeConfigFilesSnapshot.read(directory.resolve("merged"));
+            NodeConfigFilesSnapshot next = NodeConfigFilesSnapshot.read(directory.resolve("next"));
             for (String step : Files.readAllLines(directory.resolve("plan"))) {
                 String[] words = step.split(" ", 2);
                 terminal.say("    " + step);

@@ -9,19 +9,19 @@ import picocli.CommandLine.Command;
         description = "Lists the nodes, adds a host to the fleet over ssh, removes one, or changes an address.",
         subcommands = {
             NodeListCommand.class,
-            HostScriptCommand.Add.class,
-            HostScriptCommand.Remove.class,
-            HostScriptCommand.Address.class,
-            HostScriptCommand.Sync.class,
-            NodeEnterCommand.class,
-            NodeEraseCommand.class,
-            NodeStateCommand.class,
+            HostOnlyPlaceholderCommand.Add.class,
+            HostOnlyPlaceholderCommand.Remove.class,
+            HostOnlyPlaceholderCommand.Address.class,
+            HostOnlyPlaceholderCommand.Sync.class,
+            NodeAddToServicesYamlCommand.class,
+            NodeEraseFromServicesYamlCommand.class,
+            PeerAndDrainStatusCommand.class,
             NodeFaultsCommand.class,
             ApplySettingsStepCommand.Translate.class,
             ApplySettingsStepCommand.Review.class,
-            YamlFilterCommand.Keys.class,
-            YamlFilterCommand.Publish.class,
-            YamlFilterCommand.Readdress.class
+            StdinYamlTransformCommand.Keys.class,
+            StdinYamlTransformCommand.Publish.class,
+            StdinYamlTransformCommand.Readdress.class
         })
 public final class NodeCommand extends BaseCommand {
     @Override

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
@@ -35,7 +35,7 @@ public final class OneShotHealthCheck {
                 configured.settings().node(),
                 configured::registry,
                 backends.size(),
-                AllowedAddressPolicy.of(configured::settings, configured::registry));
+                OutboundAddressPolicy.of(configured::settings, configured::registry));
         try (ProbeEngine engine = ProbeEngine.start(
                 settings,
                 (backend, result) -> backend.check().schedule().interval(),

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.cli.checktraefik.TraefikInspector;
 import org.bolabaden.outrider.cli.checktraefik.TraefikRequirements;
 import org.bolabaden.outrider.cli.checktraefik.TrustedProxyAddresses;
 import org.bolabaden.outrider.cli.command.BaseCommand;
-import org.bolabaden.outrider.cli.command.UnsafeProxyReleases;
+import org.bolabaden.outrider.cli.command.VulnerableProxyVersions;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -75,7 +75,7 @@ public final class CheckTraefikCommand extends BaseCommand {
                 .needs(Optional.ofNullable(container), fleet(), spare);
         List<String> warnings = new ArrayList<>(needs.warnings());
         needs.version()
-                .flatMap(version -> UnsafeProxyReleases.read().doubt("Traefik", version.toString()))
+                .flatMap(version -> VulnerableProxyVersions.read().doubt("Traefik", version.toString()))
                 .ifPresent(warnings::add);
         Terminal terminal = terminal();
         if (facts) {

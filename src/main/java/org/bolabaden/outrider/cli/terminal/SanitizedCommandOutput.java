@@ -15,19 +15,19 @@ import java.nio.charset.StandardCharsets;
  */
 public final class SanitizedCommandOutput extends PrintWriter {
     private final Writer target;
-    private final TrustedAnsiCodes codes;
+    private final AnsiInjectionGuard codes;
 
-    public SanitizedCommandOutput(OutputStream stream, TrustedAnsiCodes codes) {
+    public SanitizedCommandOutput(OutputStream stream, AnsiInjectionGuard codes) {
         this(new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8)), codes);
     }
 
-    private SanitizedCommandOutput(Writer target, TrustedAnsiCodes codes) {
+    private SanitizedCommandOutput(Writer target, AnsiInjectionGuard codes) {
         super(new Printable(target, codes), true);
         this.target = target;
         this.codes = codes;
     }
 
-    TrustedAnsiCodes codes() {
+    AnsiInjectionGuard codes() {
         return codes;
     }
 
@@ -44,9 +44,9 @@ public final class SanitizedCommandOutput extends PrintWriter {
     /** Escapes hidden characters. No buffer precedes this writer, so a control sequence never arrives in two pieces. */
     private static final class Printable extends Writer {
         private final Writer target;
-        private final TrustedAnsiCodes codes;
+        private final AnsiInjectionGuard codes;
 
-        Printable(Writer target, TrustedAnsiCodes codes) {
+        Printable(Writer target, AnsiInjectionGuard codes) {
             this.target = target;
             this.codes = codes;
         }

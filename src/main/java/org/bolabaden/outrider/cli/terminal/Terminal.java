@@ -21,9 +21,9 @@ import picocli.CommandLine.Model.CommandSpec;
  * @param codes the control sequences for the terminal
  */
 public record Terminal(
-        PrintWriter out, PrintWriter err, boolean people, boolean errPeople, boolean colours, TrustedAnsiCodes codes) {
+        PrintWriter out, PrintWriter err, boolean people, boolean errPeople, boolean colours, AnsiInjectionGuard codes) {
     public Terminal(PrintWriter out, PrintWriter err, boolean people, boolean errPeople, boolean colours) {
-        this(out, err, people, errPeople, colours, TrustedAnsiCodes.PLAIN);
+        this(out, err, people, errPeople, colours, AnsiInjectionGuard.PLAIN);
     }
 
     public static Terminal of(CommandSpec spec) {
@@ -35,7 +35,7 @@ public record Terminal(
                 people,
                 isTerminal(2),
                 people && !noColour(),
-                out instanceof SanitizedCommandOutput ours ? ours.codes() : TrustedAnsiCodes.PLAIN);
+                out instanceof SanitizedCommandOutput ours ? ours.codes() : AnsiInjectionGuard.PLAIN);
     }
 
     /**
@@ -74,7 +74,7 @@ public record Terminal(
         }
         return text.toString()
                 .lines()
-                .flatMap(line -> FullScreen.wrap(codes.printable(line), columns).stream())
+                .flatMap(line -> AlternateScreen.wrap(codes.printable(line), columns).stream())
                 .toList();
     }
 
@@ -99,7 +99,7 @@ public record Terminal(
 
     /** Returns the control sequence that erases the current line and moves to its start. */
     public String anew() {
-        return "\r" + codes.of(TrustedAnsiCodes.REST_OF_LINE);
+        return "\r" + codes.of(AnsiInjectionGuard.REST_OF_LINE);
     }
 
     public String good(String text) {

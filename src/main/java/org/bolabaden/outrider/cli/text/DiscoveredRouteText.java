@@ -2,7 +2,7 @@ package org.bolabaden.outrider.cli.text;
 
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson;
 
 /** Describes a route that containers' labels have brought. */
@@ -27,7 +27,7 @@ public final class DiscoveredRouteText {
     }
 
     private static String guard(DiscoveredRoutesJson.Route route) {
-        if (route.guard().equals(Optional.of(InterceptingMiddlewareKind.LOGIN.word()))) {
+        if (route.guard().equals(Optional.of(AuthMiddlewarePresence.LOGIN.word()))) {
             return ", behind authentication";
         }
         return route.login() ? ", behind a plugin or another access check" : "";

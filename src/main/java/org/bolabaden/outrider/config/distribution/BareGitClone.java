@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
@@ -52,7 +52,7 @@ final class BareGitClone {
     }
 
     /** Fetches the branch and returns its commit. A branch that was rewritten is fetched as any other. */
-    String fetch(RegistryDistributionSettings.Git wanted) throws FetchException {
+    String fetch(ServicesYamlSyncSettings.Git wanted) throws FetchException {
         if (!exists()) {
             git.run(
                     "git init",
@@ -117,7 +117,7 @@ final class BareGitClone {
     }
 
     /** Lists the commit's files below the configured path. */
-    GitCommitFiles tree(String commit, RegistryDistributionSettings.Git wanted) throws FetchException {
+    GitTreeListing tree(String commit, ServicesYamlSyncSettings.Git wanted) throws FetchException {
         List<String> arguments = new ArrayList<>(List.of(commit));
         wanted.path().ifPresent(path -> arguments.addAll(List.of("--", path)));
         String listing =
@@ -129,7 +129,7 @@ final class BareGitClone {
                     "has too many files; keep services.yaml in a directory of its own and set path in"
                             + " distribution.yaml");
         }
-        GitCommitFiles tree = GitCommitFiles.of(listing);
+        GitTreeListing tree = GitTreeListing.of(listing);
         if (tree.entries().isEmpty()) {
             throw FetchException.refused("has no file"
                     + wanted.path().map(path -> " in '" + path + "'").orElse("")
@@ -139,7 +139,7 @@ final class BareGitClone {
     }
 
     /** Exports the commit's files below the configured {@code path} into a directory, without creating any link. */
-    void export(String commit, RegistryDistributionSettings.Git wanted, Path into) throws FetchException {
+    void export(String commit, ServicesYamlSyncSettings.Git wanted, Path into) throws FetchException {
         Git.Call indexed =
                 call.with("GIT_INDEX_FILE", directory.resolve("export.index").toString());
         runOnClone(

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.config.distribution;
 import io.micrometer.core.instrument.Tags;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.running.RegistryReloadStage;
+import org.bolabaden.outrider.config.registry.running.RegistryReloader;
 import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 
 /**
@@ -15,7 +15,7 @@ public final class RegistrySyncMetrics {
 
     /** Registers the metrics of distribution. */
     public static void register(
-            RegistryReloadStage registry, GitPollingStage distribution, DynamicSeriesMeters meters) {
+            RegistryReloader registry, GitPollingStage distribution, DynamicSeriesMeters meters) {
         meters.gauges(
                 "outrider.registry.info",
                 "Always 1. The version label is a hash of the running services.yaml,"

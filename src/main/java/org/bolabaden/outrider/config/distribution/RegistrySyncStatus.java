@@ -3,7 +3,7 @@ package org.bolabaden.outrider.config.distribution;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings.Method;
+import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings.Method;
 
 /**
  * How the registry last got to this node.

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.connectivity.CheckStreak;
+import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
 import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.health.probe.FailureReason;
@@ -60,7 +60,7 @@ final class ContainerProbeDecider {
         if (name.gone() && !name.isAsked()) {
             return new ContainerProbeDecision.Dead(new FailureReason(FailureReason.Kind.ABSENT));
         }
-        return BackendsByTraefikNode.advice(
+        return BackendsByTraefikAddress.advice(
                 greetings(name),
                 name.backend().local() ? own.advice(name) : ownersAdvice(name),
                 edges.budgets().ofHost(name.backend().address()),
@@ -82,7 +82,7 @@ final class ContainerProbeDecider {
                 .isPresent();
     }
 
-    CheckStreak greetings(DiscoveredBackend name) {
+    ConsecutiveProbeFailures greetings(DiscoveredBackend name) {
         return edges.state(name.backend().address()).greetings();
     }
 

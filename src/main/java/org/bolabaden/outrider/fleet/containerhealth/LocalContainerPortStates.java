@@ -13,8 +13,8 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.connectivity.CheckStreak;
-import org.bolabaden.outrider.fleet.discovery.connectivity.ProbeOnlyBackend;
+import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
+import org.bolabaden.outrider.fleet.discovery.connectivity.ProbeTargetBackendFactory;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
@@ -25,7 +25,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 final class LocalContainerPortStates {
     static final ServiceName SERVICE = new ServiceName("port.outrider.invalid");
 
-    private final Map<Endpoint, CheckStreak> streaks = new HashMap<>();
+    private final Map<Endpoint, ConsecutiveProbeFailures> streaks = new HashMap<>();
     private final Map<BackendId, ScaleToZeroDetector> sleeps = new HashMap<>();
     private Map<Endpoint, List<DiscoveredBackend>> names = Map.of();
 
@@ -60,15 +60,15 @@ final class LocalContainerPortStates {
         boolean closely = behind.stream().anyMatch(DiscoveredBackend::twin)
                 && usual.interval().compareTo(Duration.ofSeconds(1)) >= 0;
         Duration interval = closely ? usual.interval().dividedBy(2) : usual.interval();
-        return ProbeOnlyBackend.of(SERVICE, port, new Check.Tcp(new Check.Schedule(interval, usual.timeout())));
+        return ProbeTargetBackendFactory.of(SERVICE, port, new Check.Tcp(new Check.Schedule(interval, usual.timeout())));
     }
 
-    CheckStreak streak(Endpoint port) {
-        return streaks.getOrDefault(port, CheckStreak.NONE);
+    ConsecutiveProbeFailures streak(Endpoint port) {
+        return streaks.getOrDefault(port, ConsecutiveProbeFailures.NONE);
     }
 
     /** Returns the results of those ports of the name that are checked. */
-    Map<Endpoint, CheckStreak> streaks(DiscoveredBackend name) {
+    Map<Endpoint, ConsecutiveProbeFailures> streaks(DiscoveredBackend name) {
         return ports(name).stream().filter(names::containsKey).collect(Collectors.toMap(port -> port, this::streak));
     }
 

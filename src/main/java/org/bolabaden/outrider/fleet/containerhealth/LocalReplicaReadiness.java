@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.discovery.connectivity.CheckStreak;
+import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition.Kind;
@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 record LocalReplicaReadiness(
         Optional<LocalRouteContainer> container,
         List<ContainerInTransition> changes,
-        Map<Endpoint, CheckStreak> ports,
+        Map<Endpoint, ConsecutiveProbeFailures> ports,
         Instant now) {
 
     /** Traefik follows Docker within its providersThrottleDuration, by default two seconds, and is read after that. */
@@ -90,7 +90,7 @@ record LocalReplicaReadiness(
         return container
                         .filter(own -> own.service().endsWith("@" + LabelConfigParser.PROVIDER))
                         .isPresent()
-                && ports.values().stream().anyMatch(CheckStreak::passes)
+                && ports.values().stream().anyMatch(ConsecutiveProbeFailures::passes)
                 && ports.values().stream().anyMatch(port -> port.failures() > 1);
     }
 

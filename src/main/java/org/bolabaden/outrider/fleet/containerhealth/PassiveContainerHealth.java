@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.containerhealth;
 
 import java.util.List;
-import org.bolabaden.outrider.fleet.discovery.connectivity.CheckStreak;
+import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.names.HostName;
  *
  * @param ports the recent results of the TCP checks of the container's ports
  */
-record PassiveContainerHealth(LocalRouteContainer container, List<CheckStreak> ports, ScaleToZeroDetector sleep) {
+record PassiveContainerHealth(LocalRouteContainer container, List<ConsecutiveProbeFailures> ports, ScaleToZeroDetector sleep) {
     // What Traefik answers for a service without a healthy server.
     private static final FailureReason NO_SERVER = new FailureReason(Kind.STATUS, "503");
 

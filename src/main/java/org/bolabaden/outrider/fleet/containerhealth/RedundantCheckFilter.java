@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.connectivity.CheckStreak;
+import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
 import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachability;
 import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityListener;
 import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
@@ -58,16 +58,16 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     private final Runnable publisher;
     private final TraefikReachabilityMonitor edges;
     private final TraefikReachabilityListener follower = this::onGreeting;
-    private final BackendsByTraefikNode byEdge = new BackendsByTraefikNode();
+    private final BackendsByTraefikAddress byEdge = new BackendsByTraefikAddress();
     private final LocalContainerPortStates own = new LocalContainerPortStates();
-    private final Map<BackendId, ContainerSymptom> symptoms = new ConcurrentHashMap<>();
+    private final Map<BackendId, ContainerFailureDiagnosis> symptoms = new ConcurrentHashMap<>();
     private final LocalRouteHealthPublisher reported = new LocalRouteHealthPublisher(this::publish);
     private final Set<BackendId> suspected = new HashSet<>();
 
     private final UnreadyReplicaFilter gate;
     private final ContainerProbeDecider adviser;
     private List<DiscoveredBackend> copies = List.of();
-    private @Nullable EarlyCheckScheduler looks;
+    private @Nullable ExpeditedHealthCheckScheduler looks;
     private Map<BackendId, DiscoveredBackend> names = Map.of();
 
     /**
@@ -109,7 +109,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
      */
     @Override
     public synchronized void configure(Configuration running) {
-        looks = new EarlyCheckScheduler(engine.get(), running.settings().healthChecks());
+        looks = new ExpeditedHealthCheckScheduler(engine.get(), running.settings().healthChecks());
         edges.budgets().follow(running.registry().nameOf(running.settings().node()), edgesOf(running));
         follow();
         looks.soon(adviser.followed().stream()
@@ -149,7 +149,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         reported.conditions(gate.entries());
     }
 
-    private void watch(List<DiscoveredBackend> now, EarlyCheckScheduler looks) {
+    private void watch(List<DiscoveredBackend> now, ExpeditedHealthCheckScheduler looks) {
         adviser.follow(now);
         Map<BackendId, DiscoveredBackend> before = names;
         names = now.stream().collect(Collectors.toMap(name -> name.backend().id(), name -> name, (one, other) -> one));
@@ -278,7 +278,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         if (name.backend().local()) {
             BackendId id = name.backend().id();
             health.of(id)
-                    .flatMap(known -> ContainerSymptom.of(name, known, own::streak))
+                    .flatMap(known -> ContainerFailureDiagnosis.of(name, known, own::streak))
                     .ifPresentOrElse(symptom -> symptoms.put(id, symptom), () -> symptoms.remove(id));
             reported.closed(name.route(), !name.isAsked() && own.advice(name) instanceof ContainerProbeDecision.Dead);
             reported.health(name.route(), adviser.isWell(name));
@@ -311,7 +311,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     /** Returns why containers of this node do not serve, as far as their checks show it. Never blocks. */
     public List<SiteRequestPathFault> faults() {
         return symptoms.values().stream()
-                .map(symptom -> new ContainerFaults(symptom, discovery.view().containers()).fault())
+                .map(symptom -> new ContainerFailureMessages(symptom, discovery.view().containers()).fault())
                 .sorted(Comparator.comparing(SiteRequestPathFault::host)
                         .thenComparing(fault -> fault.service().orElse("")))
                 .toList();
@@ -340,11 +340,11 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     }
 
     private synchronized Duration onGreeting(Endpoint edge, TraefikReachability state) {
-        CheckStreak greetings = state.greetings();
+        ConsecutiveProbeFailures greetings = state.greetings();
         List<DiscoveredBackend> changed = byEdge.seen(edge, greetings);
         if (greetings.passes()) {
             looks().soon(changed);
-        } else if (BackendsByTraefikNode.isUnanswered(greetings)) {
+        } else if (BackendsByTraefikAddress.isUnanswered(greetings)) {
             // Only the results that need no request are brought forward, since the edge has too much work already.
             suspect(byEdge.names(edge).stream()
                     .filter(name -> adviser.isWell(name) && adviser.advice(name) instanceof ContainerProbeDecision.Dead)
@@ -356,7 +356,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         return greetings.unusualDelay(fast).or(() -> byEdge.interval(edge)).orElse(fast);
     }
 
-    private EarlyCheckScheduler looks() {
+    private ExpeditedHealthCheckScheduler looks() {
         return Objects.requireNonNull(looks);
     }
 

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.connectivity.CheckStreak;
+import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
@@ -37,7 +37,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 final class UnreadyReplicaFilter {
 
     private final Predicate<BackendId> isUp;
-    private final Function<DiscoveredBackend, Map<Endpoint, CheckStreak>> ports;
+    private final Function<DiscoveredBackend, Map<Endpoint, ConsecutiveProbeFailures>> ports;
     private final Map<BackendId, Finding> findings = new ConcurrentHashMap<>();
     private final Map<String, OwnRoute> ownRoutes = new HashMap<>();
     private volatile Map<ServiceName, List<DiscoveredBackend>> copies = Map.of();
@@ -76,7 +76,7 @@ final class UnreadyReplicaFilter {
         }
     }
 
-    UnreadyReplicaFilter(Predicate<BackendId> isUp, Function<DiscoveredBackend, Map<Endpoint, CheckStreak>> ports) {
+    UnreadyReplicaFilter(Predicate<BackendId> isUp, Function<DiscoveredBackend, Map<Endpoint, ConsecutiveProbeFailures>> ports) {
         this.isUp = isUp;
         this.ports = ports;
     }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
+import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.services.UnforwardablePeerRoute;
 
 /**
@@ -28,7 +28,7 @@ public record DiscoveryStatus(
         Optional<String> fault,
         Map<NodeName, Integer> offered,
         List<String> advice,
-        List<NodeHop> hops,
+        List<HopToPeerEntryPoint> hops,
         List<UnforwardablePeerRoute> unserved,
         List<String> excused,
         List<String> refused) {

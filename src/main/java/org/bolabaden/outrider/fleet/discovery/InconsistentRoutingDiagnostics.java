@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
-import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
+import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoute;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.cause.CauseKind;
  * Finds the names whose visitors reach different containers depending on the node, against what labels or services.yaml
  * ask for. Pure.
  */
-record InconsistentRoutingDiagnostics(NodeName self, DiscoveredState state, Instant now) {
+record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredServices state, Instant now) {
     Stream<Cause> all() {
         return Stream.of(
                         state.shared().refused().stream().flatMap(refusal -> ofRefusal(refusal).stream()),
@@ -29,8 +29,8 @@ record InconsistentRoutingDiagnostics(NodeName self, DiscoveredState state, Inst
                                         && route.owners().size() > 1)
                                 .flatMap(route -> ofTurns(route).stream()),
                         new TlsOptionsMismatchDiagnostics(self, state.known().offers(), now).all(),
-                        EntryPointDrift.among(state.known()).causes(now),
-                        new UnsharedHostPatternNotices(
+                        EntryPointMismatchDiagnostics.among(state.known()).causes(now),
+                        new NodeLocalWildcardHostNotices(
                                         state.known().offers(),
                                         state.files().registry().discovery())
                                 .notes(now),
@@ -69,11 +69,11 @@ record InconsistentRoutingDiagnostics(NodeName self, DiscoveredState state, Inst
                 .anyMatch(this::canPassOver);
     }
 
-    private boolean canPassOver(SharedRoute route) {
+    private boolean canPassOver(FleetWideRoute route) {
         return variants(route).allMatch(variant -> variant.above().isPresent());
     }
 
-    private Optional<Cause> ofTurns(SharedRoute route) {
+    private Optional<Cause> ofTurns(FleetWideRoute route) {
         return whyNotInTurn(route)
                 .map(why -> Cause.ofService(
                         CauseKind.COPIES,
@@ -84,7 +84,7 @@ record InconsistentRoutingDiagnostics(NodeName self, DiscoveredState state, Inst
                         now));
     }
 
-    private Optional<String> whyNotInTurn(SharedRoute route) {
+    private Optional<String> whyNotInTurn(FleetWideRoute route) {
         if (variants(route)
                 .anyMatch(variant -> route.nodes().stream()
                         .anyMatch(node -> !node.equals(self) && !variant.edges().containsKey(node)))) {
@@ -103,7 +103,7 @@ record InconsistentRoutingDiagnostics(NodeName self, DiscoveredState state, Inst
                 .findFirst();
     }
 
-    private Stream<RouteForwardingPlan> variants(SharedRoute route) {
+    private Stream<RouteForwardingPlan> variants(FleetWideRoute route) {
         return state
                 .running()
                 .registry()

@@ -9,20 +9,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouteValidator;
-import org.bolabaden.outrider.fleet.discovery.advertised.HostPatternSharingReport;
+import org.bolabaden.outrider.fleet.discovery.advertised.WildcardHostRoutingGaps;
 import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.MissingRouteGracePeriod;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
 import org.bolabaden.outrider.fleet.discovery.localroutes.NodePublicEntryPoints;
-import org.bolabaden.outrider.fleet.discovery.localroutes.RouterSharingRules;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouterAdvertisingRules;
 import org.bolabaden.outrider.fleet.discovery.localroutes.TraefikForwardingSettingsReader;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
@@ -32,7 +32,7 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 /** What this node's Traefik offers to the other nodes, judged reading by reading. Immutable and pure. */
 public final class LocalAdvertisedRoutes {
 
-    private final NodeForwardingSecret mark;
+    private final NodeToNodeRequestSecret mark;
     private final MissingRouteGracePeriod missed;
     private final Optional<Judgement> last;
     private final Optional<NodeRouteAdvertisement> offers;
@@ -42,7 +42,7 @@ public final class LocalAdvertisedRoutes {
             TraefikPollResult reading,
             Configuration files,
             Map<String, List<InetAddress>> resolved,
-            RouterSharingRules.Judged judged) {
+            RouterAdvertisingRules.Judged judged) {
 
         boolean isBy(Configuration otherFiles, Map<String, List<InetAddress>> otherResolved) {
             return Objects.equals(files, otherFiles) && resolved.equals(otherResolved);
@@ -55,7 +55,7 @@ public final class LocalAdvertisedRoutes {
     }
 
     private LocalAdvertisedRoutes(
-            NodeForwardingSecret mark,
+            NodeToNodeRequestSecret mark,
             MissingRouteGracePeriod missed,
             Optional<Judgement> last,
             Optional<NodeRouteAdvertisement> offers) {
@@ -70,7 +70,7 @@ public final class LocalAdvertisedRoutes {
      *
      * @param newMark the mark of this node's requests, if that process had none
      */
-    public static LocalAdvertisedRoutes restored(Optional<NodeRouteAdvertisement> known, NodeForwardingSecret newMark) {
+    public static LocalAdvertisedRoutes restored(Optional<NodeRouteAdvertisement> known, NodeToNodeRequestSecret newMark) {
         return new LocalAdvertisedRoutes(
                 known.flatMap(NodeRouteAdvertisement::mark).orElse(newMark),
                 MissingRouteGracePeriod.NONE,
@@ -112,9 +112,9 @@ public final class LocalAdvertisedRoutes {
         TraefikConfig traefik = reading.config();
         NodePublicEntryPoints edge =
                 NodePublicEntryPoints.find(reading.edge(), settings.traefik(), traefik.entryPoints());
-        RouterSharingRules rules = new RouterSharingRules(
+        RouterAdvertisingRules rules = new RouterAdvertisingRules(
                 registry.nameOf(settings.node()), registry.discovery(), NodeAddresses.of(settings, registry, resolved));
-        RouterSharingRules.Judged judged = last.filter(
+        RouterAdvertisingRules.Judged judged = last.filter(
                         known -> known.isBy(files, resolved) && known.isOfTheSameAs(reading))
                 .map(Judgement::judged)
                 .orElseGet(() -> rules.judge(traefik, reading.version(), edge, stopped.now()));
@@ -123,7 +123,7 @@ public final class LocalAdvertisedRoutes {
         MissingRouteGracePeriod.Read seen = missed.after(routes(), judged.offered(), providers, stopped);
         // A router that still exists and is no longer shared must get no request from another node.
         Set<String> local = judged.kept();
-        TraefikForwardingSettings facts =
+        AdvertisedTraefikCapabilities facts =
                 TraefikForwardingSettingsReader.of(settings, traefik, reading.version(), edge, rules, judged.wide());
         Optional<NodeRouteAdvertisement> next = Optional.of(new NodeRouteAdvertisement(
                 edge.url(),
@@ -152,8 +152,8 @@ public final class LocalAdvertisedRoutes {
         if (last.isEmpty() || offers.isEmpty()) {
             return this;
         }
-        RouterSharingRules.Judged judged = last.get().judged();
-        HostPatternSharingReport wanted = asked.isEmpty() ? judged.patterns() : judged.patternsBeside(asked);
+        RouterAdvertisingRules.Judged judged = last.get().judged();
+        WildcardHostRoutingGaps wanted = asked.isEmpty() ? judged.patterns() : judged.patternsBeside(asked);
         return wanted.equals(offers.get().patterns())
                 ? this
                 : new LocalAdvertisedRoutes(mark, missed, last, offers.map(said -> said.with(wanted)));

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.services.CompetingRouter;
-import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
+import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoute;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 
@@ -25,7 +25,7 @@ import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
  *
  * @param home this node's routers that are not shared
  */
-record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, RequestToExplain request) {
+record RequestRouterMatcher(ConfigWithDiscoveredServices state, List<LocalOnlyRouter> home, RequestToExplain request) {
     /**
      * Orders routers by priority, the highest first. Among equals, this node's label comes first and a catch-all last.
      */
@@ -48,7 +48,7 @@ record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, R
                                 .filter(one -> request.by(one.rule()) == wanted)
                                 .sorted(ORDER)))
                 .findFirst();
-        return ConfiguredServiceMatch.of(state.files().registry(), request)
+        return ServicesYamlRequestMatch.of(state.files().registry(), request)
                 .filter(written -> first.filter(written::losesTo).isEmpty())
                 .<RequestDestination>map(
                         written -> new OfService(written.service().name()))
@@ -103,7 +103,7 @@ record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, R
                         .stream());
     }
 
-    private boolean isExcepted(SharedRoute route, EntryPointScheme scheme) {
+    private boolean isExcepted(FleetWideRoute route, EntryPointScheme scheme) {
         return route.route().host().isPattern()
                 && state.shared().registry().service(route.name()).flatMap(Service::route).stream()
                         .flatMap(served -> served.variants().stream())
@@ -169,7 +169,7 @@ record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, R
                 "goes to your router '" + router + "' by " + TraefikRuleRedactor.of(rule.text()) + ", " + why);
     }
 
-    private Stream<SharedRoute> shared() {
+    private Stream<FleetWideRoute> shared() {
         return state.shared().routes().stream()
                 .filter(route -> route.route().host().covers(request.host()));
     }

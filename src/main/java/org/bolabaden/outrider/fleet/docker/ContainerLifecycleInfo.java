@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.HealthCheckLabels;
  *
  * @param updates the {@link ContainerUpdateAnnouncement#entry} of each request whose container is being replaced, and the {@link PauseAndCrashDetector}
  * @param removedCrashes by request, the containers that have crashed and were removed at once
- * @param vanished by request, the names of the {@link VanishedContainers}
+ * @param vanished by request, the names of the {@link RemovedComposeContainerDetector}
  */
 public record ContainerLifecycleInfo(
         Set<String> updates,

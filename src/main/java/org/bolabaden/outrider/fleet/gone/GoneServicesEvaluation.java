@@ -26,7 +26,7 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
  * @param own the offers of this node, gone or not
  */
 public record GoneServicesEvaluation(
-        GoneServiceLedger ledger, GoneServices names, Set<ServiceName> served, List<RouteClaimOutcome> own) {
+        FleetGoneServiceNotices ledger, GoneServices names, Set<ServiceName> served, List<RouteClaimOutcome> own) {
 
     private static final int LONGEST_NAME = 253;
 
@@ -54,7 +54,7 @@ public record GoneServicesEvaluation(
      *
      * @param before the names that were gone at the last decision
      */
-    public static GoneServicesEvaluation of(Input fleet, GoneServiceLedger ledger, GoneServices before, Instant now) {
+    public static GoneServicesEvaluation of(Input fleet, FleetGoneServiceNotices ledger, GoneServices before, Instant now) {
         Map<String, RouteClaimOutcome> offers = fleet.offered().stream()
                 .collect(Collectors.toMap(
                         RouteClaimOutcome::copy,
@@ -62,7 +62,7 @@ public record GoneServicesEvaluation(
                         (one, other) -> one.claim().runs() ? one : other));
         Map<String, Lost> lost = lost(fleet, offers, ledger, now);
         Set<String> wereGone = before.all().stream().map(GoneService::copy).collect(Collectors.toSet());
-        GoneServiceLedger settled = ledger.settled(
+        FleetGoneServiceNotices settled = ledger.settled(
                 lost.keySet(), note -> note.node().equals(fleet.self()) || wereGone.contains(note.copy()), now);
         Set<String> covered = settled.covered();
         Map<String, ServiceName> ofTwins = new HashMap<>();
@@ -93,7 +93,7 @@ public record GoneServicesEvaluation(
     }
 
     private static Map<String, Lost> lost(
-            Input fleet, Map<String, RouteClaimOutcome> offers, GoneServiceLedger ledger, Instant now) {
+            Input fleet, Map<String, RouteClaimOutcome> offers, FleetGoneServiceNotices ledger, Instant now) {
         Map<String, Lost> lost = new HashMap<>();
         BiConsumer<NodeName, MissingServiceNotice> add = (node, missing) -> {
             String copy = GoneService.copyOf(node, missing.name().id());

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 import org.bolabaden.outrider.support.names.HostName;
 
-/** The file {@code gone.json} in the state directory, which holds a {@link GoneServiceLedger}. */
+/** The file {@code gone.json} in the state directory, which holds a {@link FleetGoneServiceNotices}. */
 public final class GoneServicesFile {
 
     private static final String NAME = "gone.json";
@@ -23,7 +23,7 @@ public final class GoneServicesFile {
     @RegisterForReflection
     private record Stored(List<OfNode> nodes, List<GoneReportJson.Forgotten> forgotten) implements JsonRecord {
 
-        GoneServiceLedger toLedger() {
+        FleetGoneServiceNotices toLedger() {
             Map<NodeName, List<MissingServiceNotice>> missing = new TreeMap<>();
             nodes.stream()
                     .filter(one -> HostName.isValid(one.node()))
@@ -32,7 +32,7 @@ public final class GoneServicesFile {
                             new GoneReportJson(one.missing(), List.of())
                                     .toReport()
                                     .missing()));
-            return new GoneServiceLedger(
+            return new FleetGoneServiceNotices(
                     missing, new GoneReportJson(List.of(), forgotten).toReport().forgotten());
         }
     }
@@ -45,12 +45,12 @@ public final class GoneServicesFile {
      *
      * @throws IOException when the file cannot be read
      */
-    public static GoneServiceLedger read(Path stateDirectory) throws IOException {
-        return FILE.read(stateDirectory.resolve(NAME), Stored::toLedger).orElse(GoneServiceLedger.EMPTY);
+    public static FleetGoneServiceNotices read(Path stateDirectory) throws IOException {
+        return FILE.read(stateDirectory.resolve(NAME), Stored::toLedger).orElse(FleetGoneServiceNotices.EMPTY);
     }
 
     /** Writes the file atomically. It is on the disk when this method returns. */
-    public static void write(Path stateDirectory, GoneServiceLedger ledger) throws IOException {
+    public static void write(Path stateDirectory, FleetGoneServiceNotices ledger) throws IOException {
         List<OfNode> nodes = new TreeMap<>(ledger.missing())
                 .entrySet().stream()
                         .map(one -> new OfNode(

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.fleet.ownership.Claim;
  * @param longDead the nodes that may return as new machines
  */
 public record HostClaimPrecedenceMerger(
-        ElectionFleetView fleet,
+        ElectionMembership fleet,
         List<Claim> claims,
         List<Claim> ownBefore,
         Set<String> ownStopped,

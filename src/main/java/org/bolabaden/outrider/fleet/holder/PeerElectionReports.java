@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param reports empty for a peer of a release that keeps no holders
  * @param answering the peers that answer now, directly or by way of another node
  * @param pending the peers whose first request has not ended yet
- * @param overdue true once this process has asked for {@link RouteHolderLedger#LONGEST_WAIT}
+ * @param overdue true once this process has asked for {@link StoredRouteHolders#LONGEST_WAIT}
  */
 public record PeerElectionReports(
         Map<NodeName, Optional<RouteHolderElectionReport>> reports,

@@ -28,7 +28,7 @@ record RouteHolderConflictDiagnostics(RouteHolderElection decision, RouteHolderR
         if (contenders().noneMatch(other -> other.exists() && !decision.refuses(holder, other))) {
             return Optional.of(down(one));
         }
-        if (decision.ledger().hasNote(ElectionCandidateNote.Kind.SERVED_TOO, holder.place(), one)) {
+        if (decision.ledger().hasNote(CandidateContainerStatus.Kind.SERVED_TOO, holder.place(), one)) {
             return Optional.of(twoCopies(
                     one,
                     "received traffic before its node learned of the active copy, " + holder.id()
@@ -51,7 +51,7 @@ record RouteHolderConflictDiagnostics(RouteHolderElection decision, RouteHolderR
     private Optional<Cause> served(ElectionCandidate one) {
         if (decision.isAlone()
                 && one.node().equals(decision.fleet().self())
-                && (one.copies().isSingle() || decision.ledger().knowledge() == RouteHolderLedger.Knowledge.LOST)) {
+                && (one.copies().isSingle() || decision.ledger().knowledge() == StoredRouteHolders.Knowledge.LOST)) {
             return Optional.of(byOwnRecord());
         }
         return contenders()

@@ -20,8 +20,8 @@ import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
  * @param checked the results of this node's checks
  */
 public record RouteHolderElection(
-        RouteHolderLedger ledger,
-        ElectionFleetView fleet,
+        StoredRouteHolders ledger,
+        ElectionMembership fleet,
         ElectionCandidates contenders,
         Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked) {
     /** Records of places that nothing asks for outvote a node that returns with older ones. Previews would add to them without end. */
@@ -32,7 +32,7 @@ public record RouteHolderElection(
      *
      * @param names the name that the last decision gave the service at each port
      */
-    public record Before(RouteHolderLedger ledger, Map<PortOrHostName, String> names) {}
+    public record Before(StoredRouteHolders ledger, Map<PortOrHostName, String> names) {}
 
     /**
      * Decides the holders.
@@ -41,17 +41,17 @@ public record RouteHolderElection(
      */
     public static RouteHolderElection of(
             Before before,
-            ElectionFleetView fleet,
+            ElectionMembership fleet,
             ElectionCandidates contenders,
             Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked,
             BiPredicate<PortOrHostName, ApplicationCopyId> removedHere) {
-        RouteHolderLedger heard = before.ledger().hearing(fleet);
+        StoredRouteHolders heard = before.ledger().hearing(fleet);
         Map<PortOrHostName, RouteHolderRecord> all = new TreeMap<>(heard.holders());
         all.values()
                 .removeIf(holder -> !holder.isAgreed() && !contenders.byPlace().containsKey(holder.place()));
         RouteHolderElectionRules rules =
                 new RouteHolderElectionRules(heard, fleet, contenders, removedHere, before.names());
-        boolean inherited = before.ledger().knowledge() == RouteHolderLedger.Knowledge.INHERITED;
+        boolean inherited = before.ledger().knowledge() == StoredRouteHolders.Knowledge.INHERITED;
         for (PortOrHostName place : contenders.byPlace().keySet()) {
             RouteHolderRecord known = all.get(place);
             if (known == null || !known.isAgreed()) {
@@ -74,7 +74,7 @@ public record RouteHolderElection(
         RouteHolderElection decided =
                 new RouteHolderElection(heard.with(all, heard.notes()), fleet, contenders, checked);
         return new RouteHolderElection(
-                heard.with(all, new ElectionCandidateNoteUpdater(before.ledger(), decided).all()),
+                heard.with(all, new CandidateContainerStatusUpdater(before.ledger(), decided).all()),
                 fleet,
                 contenders,
                 checked);
@@ -90,14 +90,14 @@ public record RouteHolderElection(
 
     /** Returns true if this node hears no peer, and has not caught up with them since its boot or the loss of its records. */
     boolean isAlone() {
-        return ledger.knowledge() != RouteHolderLedger.Knowledge.INFORMED
+        return ledger.knowledge() != StoredRouteHolders.Knowledge.INFORMED
                 && fleet.peers().stream().noneMatch(fleet::hears);
     }
 
     public RouteHolderElectionReport report() {
         List<RouteHolderRecord> agreed =
                 holders().filter(RouteHolderRecord::isAgreed).toList();
-        List<ElectionCandidateNote> own = ledger.notes().stream()
+        List<CandidateContainerStatus> own = ledger.notes().stream()
                 .filter(note -> note.id().node().equals(fleet.self()))
                 .toList();
         boolean unsure = ledger.isUnsure();

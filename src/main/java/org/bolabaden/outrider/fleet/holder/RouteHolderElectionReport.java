@@ -19,7 +19,7 @@ public record RouteHolderElectionReport(
         List<HostClaimPrecedence> ranks,
         Map<NodeName, String> addresses,
         Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> states,
-        List<ElectionCandidateNote> notes,
+        List<CandidateContainerStatus> notes,
         boolean unsure) {
 
     /** The report of a node that knows no holder. */
@@ -33,9 +33,9 @@ public record RouteHolderElectionReport(
                 : holders.stream().map(holder -> holder.renamed(namesAmong(nodes)));
     }
 
-    Stream<ElectionCandidateNote> notesAmong(Map<NodeName, String> nodes) {
+    Stream<CandidateContainerStatus> notesAmong(Map<NodeName, String> nodes) {
         return notes.stream()
-                .map(note -> new ElectionCandidateNote(
+                .map(note -> new CandidateContainerStatus(
                         note.kind(), note.place(), note.id().renamed(namesAmong(nodes))));
     }
 

@@ -29,7 +29,7 @@ public record RouteHolderElectionReporter(RouteHolderElection decision) {
 
     private Optional<Cause> stuckTurn(RouteHolderRecord holder, Instant since) {
         ActiveCopyElection turns = decision.turns();
-        ElectionFleetView fleet = decision.fleet();
+        ElectionMembership fleet = decision.fleet();
         if (!turns.applyTo(holder)
                 || !fleet.hasAskedAll()
                 || (fleet.hearsMajority() && !turns.mayBeOutvoted(holder))
@@ -86,7 +86,7 @@ public record RouteHolderElectionReporter(RouteHolderElection decision) {
     }
 
     /** Returns an event for each holder and each turn that has changed since those records. */
-    public Stream<Event> eventsSince(RouteHolderLedger before) {
+    public Stream<Event> eventsSince(StoredRouteHolders before) {
         return decision.holders()
                 .filter(RouteHolderRecord::isAgreed)
                 .flatMap(holder -> Stream.ofNullable(before.holders().get(holder.place()))

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
  *   <li>A container without a rival holds the place. A holder is a rival until its own node has seen it removed.
  *   <li>A copy that says {@code single} takes the place of a pool, whose record chose no data.
  *   <li>A container that was refused gets the place only by {@code outrider forget}.
- *   <li>While the node {@linkplain RouteHolderLedger#waits waits} for newer records, no place gets a new holder.
+ *   <li>While the node {@linkplain StoredRouteHolders#waits waits} for newer records, no place gets a new holder.
  * </ol>
  *
  * @param ledger the stored records, merged with those of the peers
@@ -26,8 +26,8 @@ import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
  * @param names the name of the service at each port
  */
 record RouteHolderElectionRules(
-        RouteHolderLedger ledger,
-        ElectionFleetView fleet,
+        StoredRouteHolders ledger,
+        ElectionMembership fleet,
         ElectionCandidates contenders,
         BiPredicate<PortOrHostName, ApplicationCopyId> removedHere,
         Map<PortOrHostName, String> names) {
@@ -59,7 +59,7 @@ record RouteHolderElectionRules(
         boolean writes = asked && ledger.hasHeardAPeer() && fleet.speaksFor(first.node()) && contenders.knowsOwn(place);
         RouteHolderRecord holder =
                 RouteHolderRecord.first(place, writes ? 1 : 0, id, first.copies(), RouteHolderRecord.Standing.HOLDS);
-        boolean early = inherited || (fleet.hasAskedAll() && ledger.knowledge() != RouteHolderLedger.Knowledge.LOST);
+        boolean early = inherited || (fleet.hasAskedAll() && ledger.knowledge() != StoredRouteHolders.Knowledge.LOST);
         return asked
                         || holder.equals(known.get(place))
                         || (early && !contenders.word(holder).isSingle())
@@ -167,7 +167,7 @@ record RouteHolderElectionRules(
 
     private boolean wasRefused(RouteHolderRecord holder, ElectionCandidate one) {
         return holder.refused().stream().anyMatch(id -> id.covers(one.id()))
-                || ledger.hasNote(ElectionCandidateNote.Kind.REFUSED, holder.place(), one);
+                || ledger.hasNote(CandidateContainerStatus.Kind.REFUSED, holder.place(), one);
     }
 
     /** Returns who gets a place that the operator has given up: a copy before another application, and none of several that may differ in their data. */

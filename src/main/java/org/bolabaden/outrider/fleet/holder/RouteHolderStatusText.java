@@ -5,7 +5,7 @@ record RouteHolderStatusText(RouteHolderElection decision, RouteHolderRecord hol
     static final String OUTVOTED = "the unreachable nodes may have activated another copy";
     static final String WAITS = "this node has just started, and waits for the others to report which copy"
             + " is active, for "
-            + RouteHolderLedger.LONGEST_WAIT.toSeconds() + " s at most";
+            + StoredRouteHolders.LONGEST_WAIT.toSeconds() + " s at most";
 
     /** Returns the name of the service, or of the host. */
     String name() {

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
@@ -105,16 +105,16 @@ public record Claim(
      */
     public record Guard(
             List<String> allowed,
-            InterceptingMiddlewareKind middleware,
+            AuthMiddlewarePresence middleware,
             boolean byAddress,
             List<AccessMiddleware> named) {
-        public static final Guard NONE = new Guard(List.of(), InterceptingMiddlewareKind.NONE, false);
+        public static final Guard NONE = new Guard(List.of(), AuthMiddlewarePresence.NONE, false);
 
         /** The address list or the client certificates of a passed name. Only the rules for passed names compare them. */
-        public static final Guard OF_CONNECTIONS = new Guard(List.of(), InterceptingMiddlewareKind.NONE, true);
+        public static final Guard OF_CONNECTIONS = new Guard(List.of(), AuthMiddlewarePresence.NONE, true);
 
         /** Creates the guard of a container whose node does not name its middlewares. */
-        public Guard(List<String> allowed, InterceptingMiddlewareKind middleware, boolean byAddress) {
+        public Guard(List<String> allowed, AuthMiddlewarePresence middleware, boolean byAddress) {
             this(allowed, middleware, byAddress, List.of());
         }
 
@@ -124,7 +124,7 @@ public record Claim(
                     .filter(guard -> !guard.equals(AccessMiddleware.BYPASSED_BY_PLAIN_HTTP))
                     .map(AccessMiddleware::toString)
                     .collect(Collectors.joining(" and "));
-            return (middleware == InterceptingMiddlewareKind.LOGIN ? ", with authentication" : "")
+            return (middleware == AuthMiddlewarePresence.LOGIN ? ", with authentication" : "")
                     + (names.isEmpty() ? "" : ", behind " + names)
                     + (allowed.isEmpty() ? "" : ", for " + String.join(", ", allowed))
                     + (named.contains(AccessMiddleware.BYPASSED_BY_PLAIN_HTTP)
@@ -143,7 +143,7 @@ public record Claim(
 
         /** Returns false if the container has guards that its node's release does not name. */
         public boolean isNamed() {
-            return middleware == InterceptingMiddlewareKind.NONE || !named.isEmpty();
+            return middleware == AuthMiddlewarePresence.NONE || !named.isEmpty();
         }
     }
 

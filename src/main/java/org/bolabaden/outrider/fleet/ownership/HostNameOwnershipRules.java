@@ -21,7 +21,7 @@ import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim.Kind;
  *   <li>The host has no {@code nodes}, and has another node's name in it.
  *   <li>The claim's node is dead, and a living claim takes its place ({@link DeadNodeClaimTakeover}).
  *   <li>An older claim has the host by the other kind of label, or the same rule and priority for another application
- *       ({@link HostNameArbiter}).
+ *       ({@link HostNameConflictResolver}).
  * </ol>
  *
  * @param files the registry of services.yaml
@@ -40,7 +40,7 @@ public record HostNameOwnershipRules(Registry files, DeadAndRenamedNodes nodes) 
                 .forEach((host, all) -> {
                     List<Claim> allowed = new ArrayList<>();
                     all.forEach(claim -> forbidden(claim).ifPresentOrElse(refused::add, () -> allowed.add(claim)));
-                    HostNameOwnership ofHost = new HostNameArbiter(allowed, listed(host.text()), nodes).decide();
+                    HostNameOwnership ofHost = new HostNameConflictResolver(allowed, listed(host.text()), nodes).decide();
                     served.addAll(ofHost.served());
                     refused.addAll(ofHost.refused());
                 });

@@ -131,7 +131,7 @@ record MemberList(
     }
 
     /** Returns the listed node that a call comes from, by its name or else by its address. */
-    Optional<NodeName> listedAs(CallingPeerInfo call) {
+    Optional<NodeName> listedAs(PeerRequestSender call) {
         return call.node()
                 .flatMap(name -> among(listed.keySet(), name))
                 .or(() -> new TreeMap<>(listed)
@@ -147,7 +147,7 @@ record MemberList(
      *
      * @param answers whether a listed node answers now
      */
-    Optional<Former> formerAs(CallingPeerInfo call, Predicate<NodeName> answers) {
+    Optional<Former> formerAs(PeerRequestSender call, Predicate<NodeName> answers) {
         if (listed.containsValue(call.source())) {
             return Optional.empty();
         }

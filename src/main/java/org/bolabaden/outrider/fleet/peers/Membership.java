@@ -18,14 +18,14 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.LocallyKnownNodeAddresses;
+import org.bolabaden.outrider.config.registry.ObservedFleetMembership;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.files.MonitoredStateWriter;
+import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -45,7 +45,7 @@ public final class Membership {
     private final EventSink events;
     private final InstantSource clock;
     private final MemberListFile file;
-    private final MonitoredStateWriter stateWriter;
+    private final FailureReportingStateWriter stateWriter;
     private final LastIncomingPolls calls = new LastIncomingPolls();
     // The nodes that still answered when they left the list, each with the time until which it may call unremarked.
     private final Map<NodeName, Instant> leaving = new ConcurrentHashMap<>();
@@ -58,7 +58,7 @@ public final class Membership {
     /**
      * What the membership reads and uses.
      *
-     * @param machine reads the addresses of this machine, in the spelling of {@link LocallyKnownNodeAddresses#plain}
+     * @param machine reads the addresses of this machine, in the spelling of {@link ObservedFleetMembership#plain}
      * @param disk runs the writes of the state file, one after the other
      * @param changed is run when the roster has changed, and must not block
      */
@@ -71,7 +71,7 @@ public final class Membership {
         this.events = events;
         this.clock = clock;
         this.file = new MemberListFile(stateDirectory);
-        this.stateWriter = new MonitoredStateWriter(events, "after a restart, the removed nodes would not be known");
+        this.stateWriter = new FailureReportingStateWriter(events, "after a restart, the removed nodes would not be known");
         this.settings = settings;
         this.ownAddresses = inputs.machine().get();
         this.roster = read();
@@ -108,7 +108,7 @@ public final class Membership {
                 .filter(peer -> !peer.node().couldBe(self))
                 .forEach(peer -> listed.putIfAbsent(
                         peer.node(),
-                        LocallyKnownNodeAddresses.plain(Endpoint.of(peer.url()).host())));
+                        ObservedFleetMembership.plain(Endpoint.of(peer.url()).host())));
         if (!listed.equals(before.listed()) || !own.equals(before.ownEntry())) {
             readAddresses();
         }
@@ -125,7 +125,7 @@ public final class Membership {
     }
 
     private static String host(Node node) {
-        return LocallyKnownNodeAddresses.plain(node.address().orElse(node.name().value()));
+        return ObservedFleetMembership.plain(node.address().orElse(node.name().value()));
     }
 
     /** Reads this machine's addresses again. */
@@ -166,19 +166,19 @@ public final class Membership {
         return roster.isRemoved();
     }
 
-    /** Returns the value of {@link CallingPeerInfo#HEADER} for this node's requests. */
+    /** Returns the value of {@link PeerRequestSender#HEADER} for this node's requests. */
     public String header(Optional<RegistryVersion> offered, boolean withdrawn) {
-        return CallingPeerInfo.header(self, settings.api().listen().port(), offered, withdrawn && isRemoved());
+        return PeerRequestSender.header(self, settings.api().listen().port(), offered, withdrawn && isRemoved());
     }
 
     /** Decides how a caller that knows the token is treated, and takes note of the call. */
-    public PeerAdmission admit(CallingPeerInfo call) {
+    public PeerAdmission admit(PeerRequestSender call) {
         PeerAdmission admission = judge(call);
         publishEditions();
         return admission;
     }
 
-    private PeerAdmission judge(CallingPeerInfo call) {
+    private PeerAdmission judge(PeerRequestSender call) {
         Peers fleet = inputs.fleet().get();
         Optional<MemberList.Former> former = roster.formerAs(
                 call, node -> fleet.of(node).filter(Peer::answersDirectly).isPresent());
@@ -197,7 +197,7 @@ public final class Membership {
         return admission;
     }
 
-    private void noteRemoved(NodeName node, CallingPeerInfo call) {
+    private void noteRemoved(NodeName node, PeerRequestSender call) {
         Instant now = clock.instant();
         boolean begins = calls.note(node, call, PeerAdmission.REMOVED, now);
         Instant until = leaving.get(node);
@@ -233,9 +233,9 @@ public final class Membership {
     }
 
     /** Returns the last call of each node that polls this one, and does not answer where this node polls it. */
-    public Map<NodeName, CallingPeerInfo> fetchable() {
+    public Map<NodeName, PeerRequestSender> fetchable() {
         Peers fleet = inputs.fleet().get();
-        Map<NodeName, CallingPeerInfo> all = new TreeMap<>();
+        Map<NodeName, PeerRequestSender> all = new TreeMap<>();
         calls.all().stream()
                 .filter(call -> call.admission() != PeerAdmission.REMOVED
                         || !roster.listed().containsKey(call.node()))
@@ -254,7 +254,7 @@ public final class Membership {
     }
 
     /** Returns what is known of the fleet's machines. It reads this machine's addresses anew. */
-    public LocallyKnownNodeAddresses known() {
+    public ObservedFleetMembership known() {
         readAddresses();
         MemberList now = roster;
         Map<NodeName, Set<String>> addresses = new HashMap<>(now.addresses());
@@ -266,7 +266,7 @@ public final class Membership {
         Set<NodeName> alive = new HashSet<>(inputs.fleet().get().alive());
         alive.addAll(callers.keySet());
         alive.add(self);
-        return new LocallyKnownNodeAddresses(addresses, callers, alive, now.removed());
+        return new ObservedFleetMembership(addresses, callers, alive, now.removed());
     }
 
     /** Returns the addresses of former nodes whose Traefik may still pass strangers' connections to this node. */

@@ -90,13 +90,13 @@ record MembershipDiagnostics(MemberList roster, Peers fleet, Instant now) {
         return Event.info("node_readmitted").reason("the fleet lists this node again");
     }
 
-    static Event returned(NodeName node, CallingPeerInfo call) {
+    static Event returned(NodeName node, PeerRequestSender call) {
         return Event.warn("removed_node_calls")
                 .backend(node)
                 .reason(node + " was removed from the fleet: " + returns(node, call));
     }
 
-    private static String returns(NodeName node, CallingPeerInfo call) {
+    private static String returns(NodeName node, PeerRequestSender call) {
         return "the Outrider of " + node + " connects from " + call.source()
                 + ", and is denied status reports, certificate keys and services.yaml";
     }

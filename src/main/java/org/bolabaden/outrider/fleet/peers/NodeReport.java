@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.gone.GoneServicesReport;
 import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
 import org.bolabaden.outrider.fleet.routing.ServiceContainers;
-import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
+import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
@@ -71,7 +71,7 @@ public record NodeReport(
         Set<String> healthyRoutes,
         Optional<NodeCertificateInventory> certificates,
         Optional<RegistryVersion> edition,
-        ClaimAgeReport ages,
+        HostOwnershipTimestampReport ages,
         List<SiteRequestPathFault> faults,
         GoneServicesReport gone,
         List<String> addresses,
@@ -119,7 +119,7 @@ public record NodeReport(
                 Set.of(),
                 Optional.empty(),
                 Optional.empty(),
-                ClaimAgeReport.NONE,
+                HostOwnershipTimestampReport.NONE,
                 List.of(),
                 GoneServicesReport.NONE,
                 List.of(),
@@ -150,7 +150,7 @@ public record NodeReport(
     }
 
     /** Returns a copy with these ages of claims. */
-    public NodeReport remembering(ClaimAgeReport told) {
+    public NodeReport remembering(HostOwnershipTimestampReport told) {
         return NodeReportBuilder.of(this, copy -> copy.ages = told);
     }
 

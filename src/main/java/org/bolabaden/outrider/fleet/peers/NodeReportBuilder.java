@@ -14,7 +14,7 @@ import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.gone.GoneServicesReport;
 import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
 import org.bolabaden.outrider.fleet.routing.ServiceContainers;
-import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
+import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
@@ -34,7 +34,7 @@ final class NodeReportBuilder {
     Set<String> healthyRoutes;
     Optional<NodeCertificateInventory> certificates;
     Optional<RegistryVersion> edition;
-    ClaimAgeReport ages;
+    HostOwnershipTimestampReport ages;
     List<SiteRequestPathFault> faults;
     GoneServicesReport gone;
     List<String> addresses;

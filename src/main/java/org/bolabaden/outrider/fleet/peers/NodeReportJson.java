@@ -19,19 +19,19 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.LocallyKnownNodeAddresses;
+import org.bolabaden.outrider.config.registry.ObservedFleetMembership;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventoryJson;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisementJson;
-import org.bolabaden.outrider.fleet.docker.ReplicaContainerInfo;
+import org.bolabaden.outrider.fleet.docker.ContainerNameAndImage;
 import org.bolabaden.outrider.fleet.docker.services.PublishedServicesJson;
 import org.bolabaden.outrider.fleet.gone.GoneReportJson;
 import org.bolabaden.outrider.fleet.gone.GoneServicesReport;
 import org.bolabaden.outrider.fleet.routing.ServiceContainers;
-import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReportJson;
-import org.bolabaden.outrider.fleet.routing.reports.HolderReportJson;
+import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReportJson;
+import org.bolabaden.outrider.fleet.routing.reports.RouteHolderElectionReportJson;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainExpiryClock;
 import org.bolabaden.outrider.health.drain.DrainId;
@@ -81,8 +81,8 @@ public record NodeReportJson(
         Optional<GoneReportJson> gone,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> addresses,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> interfaces,
-        Optional<HolderReportJson> holders,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ReceiverReportJson> receivers,
+        Optional<RouteHolderElectionReportJson> holders,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AlertDeliveryReportJson> receivers,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Runs> runs,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ejected)
         implements JsonRecord {
@@ -155,7 +155,7 @@ public record NodeReportJson(
                     .collect(Collectors.groupingBy(
                             Runs::service,
                             Collectors.flatMapping(
-                                    one -> ReplicaContainerInfo.of(one.container, one.image.orElse("")).stream(),
+                                    one -> ContainerNameAndImage.of(one.container, one.image.orElse("")).stream(),
                                     Collectors.toList()))));
         }
     }
@@ -195,7 +195,7 @@ public record NodeReportJson(
                 sorted(view.left(), InForce::of),
                 peers,
                 view.offers().map(offers -> tree(offers, NodeRouteAdvertisementJson::write)),
-                tree(view.ages(), ClaimAgeReportJson::write),
+                tree(view.ages(), HostOwnershipTimestampReportJson::write),
                 containers,
                 new TreeMap<>(view.deadProxies()),
                 view.healthyRoutes().stream().sorted().toList(),
@@ -207,8 +207,8 @@ public record NodeReportJson(
                         : Optional.of(GoneReportJson.of(view.gone())),
                 view.addresses().stream().limit(MAX_ADDRESSES).toList(),
                 view.interfaces().stream().sorted().toList(),
-                view.holders().map(HolderReportJson::of),
-                view.receivers().stream().map(ReceiverReportJson::of).toList(),
+                view.holders().map(RouteHolderElectionReportJson::of),
+                view.receivers().stream().map(AlertDeliveryReportJson::of).toList(),
                 Runs.of(view.runs()),
                 view.ejected().stream().sorted().toList());
     }
@@ -284,7 +284,7 @@ public record NodeReportJson(
                 Set.copyOf(vouched),
                 certificates.flatMap(NodeCertificateInventoryJson::read),
                 edition.flatMap(RegistryVersion::read),
-                ClaimAgeReportJson.read(ages),
+                HostOwnershipTimestampReportJson.read(ages),
                 faults.stream()
                         .limit(MAX_FAULTS)
                         .flatMap(one -> one.toFault().stream())
@@ -297,10 +297,10 @@ public record NodeReportJson(
                 interfaces.stream()
                         .limit(MAX_INTERFACES)
                         .filter(HostName::isAddress)
-                        .map(LocallyKnownNodeAddresses::plain)
+                        .map(ObservedFleetMembership::plain)
                         .collect(Collectors.toSet()),
-                holders.map(HolderReportJson::toReport),
-                receivers.stream().map(ReceiverReportJson::toReport).toList(),
+                holders.map(RouteHolderElectionReportJson::toReport),
+                receivers.stream().map(AlertDeliveryReportJson::toReport).toList(),
                 Runs.toContainers(runs),
                 Set.copyOf(ejected));
     }

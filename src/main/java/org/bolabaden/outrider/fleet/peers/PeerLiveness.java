@@ -1,14 +1,14 @@
 package org.bolabaden.outrider.fleet.peers;
 
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.fleet.discovery.hops.PeerReachability;
+import org.bolabaden.outrider.fleet.discovery.hops.RespondingAndSilentPeers;
 
 /** Tells discovery which peers are alive, and when each of the others was last heard. Pure. */
 public final class PeerLiveness {
     private PeerLiveness() {}
 
-    public static PeerReachability of(Peers fleet) {
-        return new PeerReachability(
+    public static RespondingAndSilentPeers of(Peers fleet) {
+        return new RespondingAndSilentPeers(
                 fleet.alive(),
                 fleet.members().stream()
                         .filter(peer -> peer.contact() == Peer.Contact.DOWN)

@@ -33,7 +33,7 @@ public final class PeerReportCollector implements AutoCloseable {
 
     private final Vertx vertx;
     private final HostResolver names;
-    private final PeerReportStage listener;
+    private final PeerReportTracker listener;
     private final PeerToken token;
     private final Lines direct = new Lines();
     // Relayed requests have a client of their own, because the direct connection to a peer may be held by a waiting
@@ -48,7 +48,7 @@ public final class PeerReportCollector implements AutoCloseable {
      *
      * @param listener is called on a worker thread; calls about one peer never overlap
      */
-    public PeerReportCollector(Vertx vertx, PeerToken token, PeerReportStage listener) {
+    public PeerReportCollector(Vertx vertx, PeerToken token, PeerReportTracker listener) {
         this.vertx = vertx;
         this.token = token;
         this.names = HostResolver.forClients(vertx);
@@ -101,7 +101,7 @@ public final class PeerReportCollector implements AutoCloseable {
 
     /** A group of loops that poll peers for their reports, and the HTTP client that they share. */
     private final class Lines {
-        private final Map<PeerPollTarget, SinglePeerPoller> open = new HashMap<>();
+        private final Map<PeerPollTarget, PeerPoller> open = new HashMap<>();
         private @Nullable PeerClient client;
 
         void keep(List<PeerPollTarget> wanted, Peers how, BooleanSupplier waits) {
@@ -115,12 +115,12 @@ public final class PeerReportCollector implements AutoCloseable {
                         client == null ? new PeerClient(vertx, names, how, DEADLINE, listener::looked) : client;
                 client = shared;
                 wanted.forEach(line -> open.computeIfAbsent(
-                        line, none -> new SinglePeerPoller(vertx, shared, listener, line, how, token, waits)));
+                        line, none -> new PeerPoller(vertx, shared, listener, line, how, token, waits)));
             }
         }
 
         void close() {
-            open.values().forEach(SinglePeerPoller::close);
+            open.values().forEach(PeerPoller::close);
             open.clear();
             if (client != null) {
                 client.close();

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.distribution.replication.ReplicationPeers;
-import org.bolabaden.outrider.config.registry.LocallyKnownNodeAddresses;
+import org.bolabaden.outrider.config.registry.ObservedFleetMembership;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -35,10 +35,10 @@ public final class PeerSecretsFetcher implements PeerCertificateSource, Replicat
 
     private final Vertx vertx;
     private final HostResolver names;
-    private final PeerReportStage peers;
+    private final PeerReportTracker peers;
     private final Supplier<NodeSettings> settings;
 
-    public PeerSecretsFetcher(Vertx vertx, PeerReportStage peers, Supplier<NodeSettings> settings) {
+    public PeerSecretsFetcher(Vertx vertx, PeerReportTracker peers, Supplier<NodeSettings> settings) {
         this.vertx = vertx;
         this.names = HostResolver.forClients(vertx);
         this.peers = peers;
@@ -80,13 +80,13 @@ public final class PeerSecretsFetcher implements PeerCertificateSource, Replicat
     }
 
     @Override
-    public LocallyKnownNodeAddresses known() {
+    public ObservedFleetMembership known() {
         return peers.membership().known();
     }
 
     @Override
     public String fetchEdition(NodeName peer) throws IOException, InterruptedException {
-        CallingPeerInfo call = peers.membership().fetchable().get(peer);
+        PeerRequestSender call = peers.membership().fetchable().get(peer);
         return sealed(
                 peer,
                 call == null ? listedAt(peer) : callingFrom(call),
@@ -99,7 +99,7 @@ public final class PeerSecretsFetcher implements PeerCertificateSource, Replicat
         return url.toString().replaceFirst("/+$", "");
     }
 
-    private String callingFrom(CallingPeerInfo call) throws IOException {
+    private String callingFrom(PeerRequestSender call) throws IOException {
         try {
             return (settings.get().api().tls().isPresent() ? "https://" : "http://")
                     + new Endpoint(call.source(), call.port());
@@ -131,7 +131,7 @@ public final class PeerSecretsFetcher implements PeerCertificateSource, Replicat
                             question.header(key),
                             EncryptedKeyExchange.HEADER,
                             seal.publicKey(),
-                            CallingPeerInfo.HEADER,
+                            PeerRequestSender.HEADER,
                             peers.introduction()));
             if (answer.status() != OK) {
                 throw refusal(answer);

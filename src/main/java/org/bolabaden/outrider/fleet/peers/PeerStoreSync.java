@@ -30,7 +30,7 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
     private static final long SOON_MILLIS = 50;
 
     private final Vertx vertx;
-    private final PeerReportStage.Inputs inputs;
+    private final PeerReportTracker.Inputs inputs;
     private final EventSink events;
     private final InstantSource clock;
     private final Consumer<UnaryOperator<Peers>> change;
@@ -51,7 +51,7 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
      */
     PeerStoreSync(
             Vertx vertx,
-            PeerReportStage.Inputs inputs,
+            PeerReportTracker.Inputs inputs,
             EventSink events,
             InstantSource clock,
             Consumer<UnaryOperator<Peers>> change) {
@@ -115,7 +115,7 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
         synchronized (this) {
             open = line;
         }
-        HealthCheckSharingStage sharing = inputs.sharing().get();
+        HealthCheckDeduplicator sharing = inputs.sharing().get();
         if (open != null && sharing.isChecking()) {
             open.carrier().publish(sharing.telling(inputs.own().get()));
         }

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.gone.GoneServicesReport;
 import org.bolabaden.outrider.fleet.holder.PeerElectionReports;
 import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
-import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
+import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainId;
@@ -246,7 +246,7 @@ public final class Peers implements PeerDrainSupplier {
 
     /** Returns what the routing needs of the peers' reports. */
     public LatestPeerReports facts() {
-        Map<NodeName, ClaimAgeReport> ages = new LinkedHashMap<>();
+        Map<NodeName, HostOwnershipTimestampReport> ages = new LinkedHashMap<>();
         members.forEach((node, member) -> member.heardView().ifPresent(view -> ages.put(node, view.ages())));
         Map<NodeName, GoneServicesReport> gone = new LinkedHashMap<>();
         members.forEach((node, member) -> member.heardView().ifPresent(view -> gone.put(node, view.gone())));

@@ -8,27 +8,27 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.DiscoveryToPassthroughAdapter;
+import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
+import org.bolabaden.outrider.fleet.discovery.TlsPassthroughDiscoveryAdapter;
 import org.bolabaden.outrider.fleet.discovery.LocalAdvertisedRoutes;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
-import org.bolabaden.outrider.fleet.discovery.hops.NodeAddressTransitions;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeRenameOrReaddressTracker;
 import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
-import org.bolabaden.outrider.fleet.discovery.services.SharedRoutes;
+import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoutes;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
-import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
+import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.fleet.gone.GoneServicesEvaluation;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
-import org.bolabaden.outrider.fleet.routing.services.ActiveCopyAssignment;
+import org.bolabaden.outrider.fleet.routing.services.ElectedActiveBackendApplier;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.routing.services.RouteClaimOutcomes;
@@ -50,7 +50,7 @@ record ClaimResolutionSteps(
             ForwardingMethodSelector choices,
             FleetRouteClaims claims,
             DeadAndRenamedNodes nodes,
-            GoneServiceLedger ledger,
+            FleetGoneServiceNotices ledger,
             ElectionOutcome holdings) {
         long forgotten = claims.forgotten(facts.now());
         return steps.of(
@@ -61,7 +61,7 @@ record ClaimResolutionSteps(
     }
 
     ServicesFromOutriderLabels labelled(
-            FleetAdvertisedRoutes offers, HostNameOwners owners, ElectionOutcome holdings, GoneServiceLedger ledger) {
+            FleetAdvertisedRoutes offers, HostNameOwners owners, ElectionOutcome holdings, FleetGoneServiceNotices ledger) {
         SavedContainersFile known = SavedContainersFile.binding(
                 offers.containers(), memory.ports, facts.own().freePorts());
         return steps.of(
@@ -71,22 +71,22 @@ record ClaimResolutionSteps(
                         files, members.self(), known, owners.ownership(), holdings, ledger.stopping()));
     }
 
-    DiscoveredState state(
+    ConfigWithDiscoveredServices state(
             ServicesFromOutriderLabels labelled,
-            NodeAddressTransitions moves,
+            NodeRenameOrReaddressTracker moves,
             ForwardingMethodSelector choices,
             HostNameOwners owners,
             LocalAdvertisedRoutes own,
-            ActiveCopyAssignment turns) {
+            ElectedActiveBackendApplier turns) {
         DiscoveredServicesMergeResult.Input known = new DiscoveredServicesMergeResult.Input(
                 moves.offers(), own.containers(), choices.known(), facts.own().authorities(), turns.nodes());
-        return steps.of(DiscoveredState.class, List.of(labelled.files(), choices, owners, known, turns), () -> {
+        return steps.of(ConfigWithDiscoveredServices.class, List.of(labelled.files(), choices, owners, known, turns), () -> {
             Registry registry = labelled.files().registry();
-            SharedRoutes routes = SharedRoutes.of(owners.routes(), owners.ownership(), registry);
+            FleetWideRoutes routes = FleetWideRoutes.of(owners.routes(), owners.ownership(), registry);
             DiscoveredServicesMergeResult shared = turns.addTo(
                     DiscoveredServicesMergeResult.of(files.settings(), registry, known, choices, routes),
                     labelled.names());
-            return DiscoveredState.of(labelled.files(), known, choices, shared, memory.state, facts.now());
+            return ConfigWithDiscoveredServices.of(labelled.files(), known, choices, shared, memory.state, facts.now());
         });
     }
 
@@ -121,20 +121,20 @@ record ClaimResolutionSteps(
                     Optional<LocalSniClaims> names = taken
                             ? facts.own()
                                     .traefik()
-                                    .map(reading -> DiscoveryToPassthroughAdapter.own(
+                                    .map(reading -> TlsPassthroughDiscoveryAdapter.own(
                                             reading, all, facts.links().hops().resolved()))
                             : ownNames;
                     return PassthroughRouting.decide(
                             names,
                             ranked,
-                            DiscoveryToPassthroughAdapter.fleet(all, choices, outages)
+                            TlsPassthroughDiscoveryAdapter.fleet(all, choices, outages)
                                     .closedTo(former),
                             facts.passing(),
                             facts.now());
                 });
     }
 
-    List<PassthroughService> passedServices(PassthroughRouting passed, DiscoveredState state) {
+    List<PassthroughService> passedServices(PassthroughRouting passed, ConfigWithDiscoveredServices state) {
         Supplier<Passed> named = () -> new Passed(
                 PassthroughService.all(passed.copies(), state.running().registry(), members.self()));
         return steps.of(Passed.class, List.of(passed, state), named).services();
@@ -142,11 +142,11 @@ record ClaimResolutionSteps(
 
     GoneServicesEvaluation gone(
             FleetRouteClaims claims,
-            DiscoveredState state,
+            ConfigWithDiscoveredServices state,
             HostNameOwners owners,
             ServicesFromOutriderLabels labelled,
             List<PassthroughService> passed,
-            GoneServiceLedger ledger,
+            FleetGoneServiceNotices ledger,
             ElectionOutcome holdings) {
         Set<NodeName> unanswered = facts.peers().unanswered();
         GoneServices before = memory.gone.names().orElse(GoneServices.NONE);

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
 import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
 import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouters;
-import org.bolabaden.outrider.fleet.traefik.PlannedExtraProxyFiles;
+import org.bolabaden.outrider.fleet.traefik.PlannedRouterCaAndDrainFiles;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Chooses the small files that Outrider keeps beside the rendered ones. Pure. */
@@ -28,7 +28,7 @@ final class ExtraProxyFilePlanner {
     }
 
     /** Returns the files of a node on which discovery is off: those that it has written before are removed. */
-    static PlannedExtraProxyFiles none(NodeSettings settings) {
+    static PlannedRouterCaAndDrainFiles none(NodeSettings settings) {
         ExtraProxyFilePlanner files = new ExtraProxyFilePlanner(settings);
         Stream.of(OutriderOwnedRouterFile.CHALLENGES, OutriderOwnedRouterFile.HOP, OutriderOwnedRouterFile.PASSED)
                 .forEach(file -> files.routers.put(file, Optional.empty()));
@@ -66,8 +66,8 @@ final class ExtraProxyFilePlanner {
         return this;
     }
 
-    PlannedExtraProxyFiles with(Optional<PlannedExtraProxyFiles.Authorities> authorities) {
-        return new PlannedExtraProxyFiles(OutriderOwnedRouterFile.rendered(settings.templates()), routers, authorities);
+    PlannedRouterCaAndDrainFiles with(Optional<PlannedRouterCaAndDrainFiles.Authorities> authorities) {
+        return new PlannedRouterCaAndDrainFiles(OutriderOwnedRouterFile.rendered(settings.templates()), routers, authorities);
     }
 
     private void keep(OutriderOwnedRouters wanted) {

@@ -7,20 +7,20 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.HealthCheckLabels;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
+import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelayStatus;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
-import org.bolabaden.outrider.fleet.discovery.hops.NodeAddressTransitions;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeRenameOrReaddressTracker;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
 import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
 import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
-import org.bolabaden.outrider.fleet.discovery.services.UnrequestedLoadBalancingNotices;
+import org.bolabaden.outrider.fleet.discovery.services.ImplicitReplicaPoolNotices;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.RouterLabelSettings;
-import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
+import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.fleet.gone.GoneServicesEvaluation;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
@@ -31,7 +31,7 @@ import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
-import org.bolabaden.outrider.fleet.routing.services.ActiveCopyAssignment;
+import org.bolabaden.outrider.fleet.routing.services.ElectedActiveBackendApplier;
 import org.bolabaden.outrider.fleet.routing.services.ElectionCandidateCollector;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
@@ -46,7 +46,7 @@ import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
  *   <li>This node's routers become its offers, as far as its labels share them.
  *   <li>The peers' offers are added, and rivals for a host get their stored ranks.
  *   <li>The hop to each node is chosen. The offers that count then become the {@link FleetRouteClaims} that the later steps read.
- *   <li>The stored holders of ports and of copies are brought up to date ({@link RouteHolderElectionStepResult}).
+ *   <li>The stored holders of ports and of copies are brought up to date ({@link RouteHolderElectionState}).
  *   <li>Claims to host names compete, by Traefik's labels and by {@code outrider.http}.
  *   <li>The winners become services: first those of Outrider's labels, then those of Traefik's.
  *   <li>The names that cannot end their TLS here are passed through.
@@ -110,27 +110,27 @@ public final class FleetRouting {
     }
 
     private RoutingDecision decide() {
-        RouteCollectionSteps offering = new RouteCollectionSteps(facts, memory, files, members, steps);
+        FleetAdvertisedRoutesCollector offering = new FleetAdvertisedRoutesCollector(facts, memory, files, members, steps);
         Optional<LocalSniClaims> ownNames = offering.ownNames();
         LocalRouteClaims found = offering.own(ownNames);
         FleetRouteClaims before = offering.before();
-        GoneServiceLedger ledger = offering.ledger(found, before);
+        FleetGoneServiceNotices ledger = offering.ledger(found, before);
         RankedAdvertisedRoutes offers = offering.offers(found, before, ledger);
         LocalRouteClaims own = found.rankedAs(offers.all(), members.self());
 
-        NodeAddressTransitions moves = moves(offers.all());
+        NodeRenameOrReaddressTracker moves = moves(offers.all());
         DeadAndRenamedNodes nodes = moves.states(facts.links().dead());
         ForwardingMethodSelector choices = choices(moves);
 
         FleetRouteClaims claims = claims(choices, offers.all());
-        RouteHolderElectionStepResult held = holders(choices, claims, offers.ranks(), nodes, ledger);
+        RouteHolderElectionState held = holders(choices, claims, offers.ranks(), nodes, ledger);
         ElectionOutcome holdings = held.holdings();
         ClaimResolutionSteps serving = new ClaimResolutionSteps(facts, memory, files, members, steps);
         HostNameOwners owners = serving.owners(choices, claims, nodes, ledger, holdings);
-        RouteHolderElectionStepResult holders = held.promoting(owners.inheritedRanks(members.self()));
+        RouteHolderElectionState holders = held.promoting(owners.inheritedRanks(members.self()));
         ServicesFromOutriderLabels labelled = serving.labelled(offers.all(), owners, holdings, ledger);
-        DiscoveredState state = serving.state(
-                labelled, moves, choices, owners, own.traefik(), new ActiveCopyAssignment(holdings, nodes));
+        ConfigWithDiscoveredServices state = serving.state(
+                labelled, moves, choices, owners, own.traefik(), new ElectedActiveBackendApplier(holdings, nodes));
         PassthroughRouting passed = serving.passed(ownNames, offers.all(), owners, labelled, choices, holdings);
         AcmeChallengeRelayStatus challenges = challenges(choices);
 
@@ -138,12 +138,12 @@ public final class FleetRouting {
         GoneServicesEvaluation gone = serving.gone(claims, state, owners, labelled, passedServices, ledger, holdings);
         RoutingDecisionAssembler results = new RoutingDecisionAssembler(facts, files, members, steps);
         LocalRoutingReport report = results.report(own, passed, gone.ledger(), holders.report());
-        UnrequestedLoadBalancingNotices.Present served = steps.of(
-                UnrequestedLoadBalancingNotices.Present.class,
+        ImplicitReplicaPoolNotices.Present served = steps.of(
+                ImplicitReplicaPoolNotices.Present.class,
                 List.of(state, labelled, gone.ledger()),
                 () -> labelled.beside(state, gone.ledger()));
-        UnrequestedLoadBalancingNotices pools =
-                steps.of(UnrequestedLoadBalancingNotices.class, List.of(served), () -> memory.pools.after(served, now));
+        ImplicitReplicaPoolNotices pools =
+                steps.of(ImplicitReplicaPoolNotices.class, List.of(served), () -> memory.pools.after(served, now));
         SavedRouting saved = results.saved(holders.ledger(), offers.all(), report, labelled, pools, gone.ledger());
         PlannedRouting planned = new PlannedRouting(
                 results.names(choices, claims, owners, labelled, passed, gone.names()),
@@ -165,22 +165,22 @@ public final class FleetRouting {
                 steps.kept(),
                 memory.gone.after(gone, members, now),
                 holders);
-        DiscoveredRouting details =
-                new DiscoveredRouting(facts, state, labelled, served, passed, challenges, gone.own(), saved, next);
+        DiscoveryRoutingResult details =
+                new DiscoveryRoutingResult(facts, state, labelled, served, passed, challenges, gone.own(), saved, next);
         return new RoutingDecision(state.running(), planned, report, Optional.of(details), next);
     }
 
-    private NodeAddressTransitions moves(FleetAdvertisedRoutes offers) {
+    private NodeRenameOrReaddressTracker moves(FleetAdvertisedRoutes offers) {
         HopProbeSnapshot hops = facts.links().hops();
         Instant time = memory.moves.isAtRest() ? Instant.EPOCH : now;
         return steps.of(
-                NodeAddressTransitions.class,
+                NodeRenameOrReaddressTracker.class,
                 List.of(files, offers.routes(), hops, time),
                 () -> memory.moves.after(files, offers.routes(), hops, now));
     }
 
     /** HAProxy refuses a file that names a missing copy of the authorities, so there is no PROXY hop without that copy. */
-    private ForwardingMethodSelector choices(NodeAddressTransitions moves) {
+    private ForwardingMethodSelector choices(NodeRenameOrReaddressTracker moves) {
         boolean lacksCopy = NodeCaCertificates.isWanted(files.settings(), moves.hops())
                 && (facts.own().authorities().isEmpty() || !facts.own().authoritiesCopied());
         return steps.of(
@@ -200,12 +200,12 @@ public final class FleetRouting {
                 () -> FleetRouteClaims.of(choices.offers(), offers.containers()));
     }
 
-    private RouteHolderElectionStepResult holders(
+    private RouteHolderElectionState holders(
             ForwardingMethodSelector choices,
             FleetRouteClaims claims,
             List<HostClaimPrecedence> ranks,
             DeadAndRenamedNodes nodes,
-            GoneServiceLedger ledger) {
+            FleetGoneServiceNotices ledger) {
         ElectionCandidateCollector contenders = new ElectionCandidateCollector(
                 members.self(),
                 files.registry(),

@@ -26,11 +26,11 @@ import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
 import org.bolabaden.outrider.fleet.discovery.hops.PeerConnectivityMonitor;
 import org.bolabaden.outrider.fleet.discovery.localroutes.ContainerDrainVerifier;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStateCollector;
-import org.bolabaden.outrider.fleet.docker.DockerWatchStage;
+import org.bolabaden.outrider.fleet.docker.DockerContainerWatcher;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
-import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
+import org.bolabaden.outrider.fleet.holder.StoredRouteHolders;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
@@ -50,9 +50,9 @@ final class FleetRoutingInputSources implements AutoCloseable {
     final SettingsFromHaproxyConfig rendered;
     final BindablePorts ports;
     private final StateLossRecovery recovery;
-    private final Deadline waitForRecords = Deadline.after(RouteHolderLedger.LONGEST_WAIT);
+    private final Deadline waitForRecords = Deadline.after(StoredRouteHolders.LONGEST_WAIT);
     final TraefikPoller poller;
-    final DockerWatchStage docker;
+    final DockerContainerWatcher docker;
     final PeerConnectivityMonitor links;
     final PassthroughStateCollector passing;
     final ContainerDrainVerifier drained;
@@ -106,7 +106,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
                 new Readings(changed),
                 links.edges().budgets().own(),
                 events);
-        this.docker = new DockerWatchStage(
+        this.docker = new DockerContainerWatcher(
                 () -> {
                     updates.accept(updates());
                     changed.run();
@@ -214,7 +214,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
      * Does what must be done before the decision's routers are written: it saves the leases, and opens the relay for challenges.
      * Returns true if that has changed the facts.
      */
-    boolean prepare(DiscoveredRouting decided) {
+    boolean prepare(DiscoveryRoutingResult decided) {
         OptionalInt before = relayPort;
         keepRelay(decided.challenges());
         boolean saved = passing.follow(decided.passed());

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
 import org.bolabaden.outrider.fleet.gone.GoneService;
 import org.bolabaden.outrider.fleet.gone.GoneServiceEvents;
-import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
+import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.fleet.gone.GoneServicesEvaluation;
 import org.bolabaden.outrider.fleet.gone.LocalMissingServiceFinder;
@@ -31,9 +31,9 @@ import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
  *
  * @param names the gone names; empty before the first decision of this process
  */
-record GoneServicesState(GoneServiceLedger ledger, Optional<GoneServices> names, GoneServiceEvents events) {
+record GoneServicesState(FleetGoneServiceNotices ledger, Optional<GoneServices> names, GoneServiceEvents events) {
 
-    static GoneServicesState restored(GoneServiceLedger saved) {
+    static GoneServicesState restored(FleetGoneServiceNotices saved) {
         return new GoneServicesState(saved, Optional.empty(), GoneServiceEvents.NONE);
     }
 

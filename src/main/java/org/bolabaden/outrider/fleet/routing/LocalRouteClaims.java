@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.LocalAdvertisedRoutes;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
@@ -32,7 +32,7 @@ record LocalRouteClaims(
         Optional<Instant> begun) {
 
     static LocalRouteClaims restored(
-            FleetAdvertisedRoutes saved, NodeName self, NodeForwardingSecret mark, Instant now) {
+            FleetAdvertisedRoutes saved, NodeName self, NodeToNodeRequestSecret mark, Instant now) {
         Optional<NodeRouteAdvertisement> own =
                 Optional.ofNullable(saved.routes().get(self));
         PassthroughAdvertisement passed =

@@ -9,11 +9,11 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReplicas;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniFailoverRelay;
+import org.bolabaden.outrider.fleet.discovery.passthrough.ActiveStandbySniRelay;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.fleet.routing.names.RequestedHostsAndPorts;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
-import org.bolabaden.outrider.fleet.traefik.PlannedExtraProxyFiles;
+import org.bolabaden.outrider.fleet.traefik.PlannedRouterCaAndDrainFiles;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.FleetRoutingPlan;
 import org.bolabaden.outrider.plan.Plan;
@@ -33,8 +33,8 @@ import org.bolabaden.outrider.plan.Plan;
 public record PlannedRouting(
         RequestedHostsAndPorts names,
         List<PassthroughService> passed,
-        List<SniFailoverRelay> relays,
-        PlannedExtraProxyFiles files,
+        List<ActiveStandbySniRelay> relays,
+        PlannedRouterCaAndDrainFiles files,
         boolean awaitsNodes,
         boolean recovering,
         GoneServices gone)
@@ -45,7 +45,7 @@ public record PlannedRouting(
             RequestedHostsAndPorts.EMPTY,
             List.of(),
             List.of(),
-            PlannedExtraProxyFiles.NONE,
+            PlannedRouterCaAndDrainFiles.NONE,
             false,
             false,
             GoneServices.NONE);
@@ -63,7 +63,7 @@ public record PlannedRouting(
                                 relay.backend(),
                                 relay.name().serviceNames().getFirst(),
                                 relay.links().stream()
-                                        .map(SniFailoverRelay.Link::node)
+                                        .map(ActiveStandbySniRelay.Link::node)
                                         .toList(),
                                 turn)))
                 .toList();
@@ -87,7 +87,7 @@ public record PlannedRouting(
     }
 
     /** Returns a copy with these small files. */
-    public PlannedRouting with(PlannedExtraProxyFiles others) {
+    public PlannedRouting with(PlannedRouterCaAndDrainFiles others) {
         return new PlannedRouting(names, passed, relays, others, awaitsNodes, recovering, gone);
     }
 

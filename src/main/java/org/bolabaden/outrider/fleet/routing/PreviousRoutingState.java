@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
-import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.hops.NodeAddressTransitions;
-import org.bolabaden.outrider.fleet.discovery.services.UnrequestedLoadBalancingNotices;
+import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
+import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeRenameOrReaddressTracker;
+import org.bolabaden.outrider.fleet.discovery.services.ImplicitReplicaPoolNotices;
 import org.bolabaden.outrider.fleet.docker.RouterLabelSettings;
 import org.bolabaden.outrider.fleet.gone.GoneService;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
@@ -23,27 +23,27 @@ public final class PreviousRoutingState {
     final RouterLabelSettings labels;
     final LocalRouteClaims own;
     final FleetAdvertisedRoutes offers;
-    final NodeAddressTransitions moves;
+    final NodeRenameOrReaddressTracker moves;
     final Set<Integer> ports;
-    final UnrequestedLoadBalancingNotices pools;
+    final ImplicitReplicaPoolNotices pools;
     final LabelErrorDebouncer faults;
-    final Optional<DiscoveredState> state;
+    final Optional<ConfigWithDiscoveredServices> state;
     final RoutingStepCache.Kept results;
     final GoneServicesState gone;
-    final RouteHolderElectionStepResult holders;
+    final RouteHolderElectionState holders;
 
     PreviousRoutingState(
             RouterLabelSettings labels,
             LocalRouteClaims own,
             FleetAdvertisedRoutes offers,
-            NodeAddressTransitions moves,
+            NodeRenameOrReaddressTracker moves,
             Set<Integer> ports,
-            UnrequestedLoadBalancingNotices pools,
+            ImplicitReplicaPoolNotices pools,
             LabelErrorDebouncer faults,
-            Optional<DiscoveredState> state,
+            Optional<ConfigWithDiscoveredServices> state,
             RoutingStepCache.Kept results,
             GoneServicesState gone,
-            RouteHolderElectionStepResult holders) {
+            RouteHolderElectionState holders) {
         this.labels = labels;
         this.own = own;
         this.offers = offers;
@@ -63,7 +63,7 @@ public final class PreviousRoutingState {
      * @param mark becomes the mark of this node's requests, unless one was saved
      */
     public static PreviousRoutingState of(
-            SavedRouting saved, Configuration files, NodeForwardingSecret mark, Instant now) {
+            SavedRouting saved, Configuration files, NodeToNodeRequestSecret mark, Instant now) {
         ConfiguredNodes members = ConfiguredNodes.of(files);
         FleetAdvertisedRoutes offers = new FleetAdvertisedRoutes(
                 saved.routesFor(members.self()), saved.containers().services(), members.nodes(), Map.of(), Set.of());
@@ -71,14 +71,14 @@ public final class PreviousRoutingState {
                 RouterLabelSettings.restored(saved.labels()),
                 LocalRouteClaims.restored(offers, members.self(), mark, now),
                 offers,
-                NodeAddressTransitions.NONE,
+                NodeRenameOrReaddressTracker.NONE,
                 saved.containers().ports(),
-                new UnrequestedLoadBalancingNotices(saved.owners().pools()),
+                new ImplicitReplicaPoolNotices(saved.owners().pools()),
                 LabelErrorDebouncer.NONE,
                 Optional.empty(),
                 RoutingStepCache.Kept.NONE,
                 GoneServicesState.restored(saved.gone()),
-                RouteHolderElectionStepResult.restored(saved, members.self()));
+                RouteHolderElectionState.restored(saved, members.self()));
     }
 
     /** Returns this memory without the results that only save time, for a test that they do no more than that. */

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
+import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
@@ -23,11 +23,11 @@ public record RoutingDecision(
         Configuration running,
         PlannedRouting planned,
         LocalRoutingReport report,
-        Optional<DiscoveredRouting> discovered,
+        Optional<DiscoveryRoutingResult> discovered,
         PreviousRoutingState memory) {
 
-    Optional<DiscoveredState> state() {
-        return discovered.map(DiscoveredRouting::state);
+    Optional<ConfigWithDiscoveredServices> state() {
+        return discovered.map(DiscoveryRoutingResult::state);
     }
 
     /** Returns this node's containers that are coming or going. */

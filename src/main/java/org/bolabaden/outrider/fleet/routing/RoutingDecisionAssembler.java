@@ -19,30 +19,30 @@ import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.PeerTraefikUrlValidator;
 import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelayStatus;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
-import org.bolabaden.outrider.fleet.discovery.hops.NodeAddressTransitions;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeRenameOrReaddressTracker;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
 import org.bolabaden.outrider.fleet.discovery.localroutes.TraefikRouterErrorAdvisor;
 import org.bolabaden.outrider.fleet.discovery.localroutes.UnloadedTraefikFileDetector;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
-import org.bolabaden.outrider.fleet.discovery.services.UnrequestedLoadBalancingNotices;
+import org.bolabaden.outrider.fleet.discovery.services.ImplicitReplicaPoolNotices;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.faults.DroppedRouters;
-import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
+import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
-import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
+import org.bolabaden.outrider.fleet.holder.StoredRouteHolders;
 import org.bolabaden.outrider.fleet.routing.names.ContainerRequestedHosts;
 import org.bolabaden.outrider.fleet.routing.names.GoneServiceRetention;
 import org.bolabaden.outrider.fleet.routing.names.RequestedHostsAndPorts;
-import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
+import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
 import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
-import org.bolabaden.outrider.fleet.traefik.PlannedExtraProxyFiles;
+import org.bolabaden.outrider.fleet.traefik.PlannedRouterCaAndDrainFiles;
 import org.bolabaden.outrider.fleet.traefik.UserDynamicFile;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
@@ -63,7 +63,7 @@ record RoutingDecisionAssembler(
     LocalRoutingReport report(
             LocalRouteClaims own,
             PassthroughRouting passed,
-            GoneServiceLedger gone,
+            FleetGoneServiceNotices gone,
             RouteHolderElectionReport holders) {
 
         // The peers keep this node's last offers meanwhile. New ones would lack the leases that it has granted.
@@ -75,18 +75,18 @@ record RoutingDecisionAssembler(
                 () -> new LocalRoutingReport(
                         routes.map(said -> said.with(passed.offers())),
                         own.containers(),
-                        ClaimAgeReport.of(own.begun(), holders.ranks(), members.self()),
+                        HostOwnershipTimestampReport.of(own.begun(), holders.ranks(), members.self()),
                         gone.report(members.self()),
                         holders));
     }
 
     SavedRouting saved(
-            RouteHolderLedger holders,
+            StoredRouteHolders holders,
             FleetAdvertisedRoutes offers,
             LocalRoutingReport report,
             ServicesFromOutriderLabels labelled,
-            UnrequestedLoadBalancingNotices pools,
-            GoneServiceLedger gone) {
+            ImplicitReplicaPoolNotices pools,
+            FleetGoneServiceNotices gone) {
         HostNameOwnersFile owners = new HostNameOwnersFile(
                 Optional.of(members.self()), facts.links().dead(), pools.told());
         Map<NodeName, NodeRouteAdvertisement> routes = new TreeMap<>(offers.routes());
@@ -142,18 +142,18 @@ record RoutingDecisionAssembler(
                 .all();
     }
 
-    PlannedExtraProxyFiles ownFiles(
+    PlannedRouterCaAndDrainFiles ownFiles(
             ForwardingMethodSelector choices,
-            NodeAddressTransitions moves,
+            NodeRenameOrReaddressTracker moves,
             AcmeChallengeRelayStatus challenges,
             PassthroughRouting passed) {
         if (facts.recovering()) {
-            return PlannedExtraProxyFiles.NONE;
+            return PlannedRouterCaAndDrainFiles.NONE;
         }
         String authorities = facts.own().authorities();
         OptionalInt relayPort = facts.own().relayPort();
         return steps.of(
-                PlannedExtraProxyFiles.class,
+                PlannedRouterCaAndDrainFiles.class,
                 List.of(files, choices, moves.hops(), challenges, relayPort, passed, authorities),
                 () -> new ExtraProxyFilePlanner(files.settings())
                         .hop(choices.with(moves.hops()))
@@ -162,7 +162,7 @@ record RoutingDecisionAssembler(
                         .with(NodeCaCertificates.wantedCopy(files.settings(), moves.hops(), authorities)));
     }
 
-    boolean awaitsNodes(NodeAddressTransitions moves) {
+    boolean awaitsNodes(NodeRenameOrReaddressTracker moves) {
         return steps.of(Awaited.class, List.of(files, moves, facts.peers().offers()), () -> {
                     Set<NodeName> answered = new HashSet<>(moves.offers().keySet());
                     answered.addAll(facts.peers().offers().keySet());

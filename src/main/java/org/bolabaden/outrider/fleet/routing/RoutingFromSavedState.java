@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.routing;
 import java.time.Instant;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshotFile;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
@@ -43,7 +43,7 @@ public final class RoutingFromSavedState {
                 PassthroughObservedState.NONE,
                 Drains.NONE,
                 now);
-        return FleetRouting.decide(facts, PreviousRoutingState.of(saved, files, NodeForwardingSecret.random(), now))
+        return FleetRouting.decide(facts, PreviousRoutingState.of(saved, files, NodeToNodeRequestSecret.random(), now))
                 .running()
                 .registry();
     }

@@ -16,18 +16,18 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
+import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.HealthyRoutes;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeLivenessProbeTarget;
 import org.bolabaden.outrider.fleet.discovery.hops.PeerConnectivityMonitor;
-import org.bolabaden.outrider.fleet.discovery.hops.PeerReachability;
+import org.bolabaden.outrider.fleet.discovery.hops.RespondingAndSilentPeers;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
-import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
+import org.bolabaden.outrider.fleet.holder.StoredRouteHolders;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.reports.PendingLongPolls;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
@@ -47,7 +47,7 @@ import org.bolabaden.outrider.support.observe.TimerCoalescer;
 
 /**
  * Keeps the running configuration. Its one thread collects the {@link FleetRoutingInput}, has {@link FleetRouting} decide, and hands the
- * decision on. Other stages read it through the {@link RoutingView}. Without {@code discovery:} in watcher.yaml, the running
+ * decision on. Other stages read it through the {@link CurrentRoutingQueries}. Without {@code discovery:} in watcher.yaml, the running
  * configuration is that of the files, and this stage starts no thread.
  */
 public final class RoutingStage implements Stage, DiagnosticsProvider {
@@ -63,7 +63,7 @@ public final class RoutingStage implements Stage, DiagnosticsProvider {
     private final FleetRoutingInputSources sources;
     private final PeriodicWorker worker;
     private final Object deciding = new Object();
-    private final RoutingView view;
+    private final CurrentRoutingQueries view;
     private final PendingLongPolls waiters = new PendingLongPolls();
     private final HealthyRoutes healthyRoutes = new HealthyRoutes(waiters::releaseAll);
 
@@ -88,7 +88,7 @@ public final class RoutingStage implements Stage, DiagnosticsProvider {
     public record Inputs(
             Supplier<Configuration> files,
             Supplier<LatestPeerReports> peers,
-            Supplier<PeerReachability> contact,
+            Supplier<RespondingAndSilentPeers> contact,
             Supplier<Drains> drains,
             Function<RoutingDecision, Map<ActiveCopyEligibility.Of, ActiveCopyEligibility>> checked,
             Supplier<Optional<String>> authoritiesFault,
@@ -124,11 +124,11 @@ public final class RoutingStage implements Stage, DiagnosticsProvider {
         this.disk = new RoutingStateStore(inputs.stateDirectory(), events);
         this.sources = new FleetRoutingInputSources(
                 inputs, disk.last(), this::routing, worker::wake, this::announce, events, clock);
-        this.view = new RoutingView(this::routing, sources);
+        this.view = new CurrentRoutingQueries(this::routing, sources);
         PreviousRoutingState memory = PreviousRoutingState.of(
                 disk.last(),
                 inputs.files().get(),
-                sources.rendered.mark().orElseGet(NodeForwardingSecret::random),
+                sources.rendered.mark().orElseGet(NodeToNodeRequestSecret::random),
                 clock.instant());
         RoutingDecision first = FleetRouting.decide(sources.facts(memory, Map.of()), memory);
         first.discovered().stream()
@@ -169,7 +169,7 @@ public final class RoutingStage implements Stage, DiagnosticsProvider {
     private Duration turn() {
         RoutingDecision before = handedOn;
         RoutingDecision now = decide();
-        now.discovered().map(DiscoveredRouting::state).ifPresent(this::testLinks);
+        now.discovered().map(DiscoveryRoutingResult::state).ifPresent(this::testLinks);
         handOn(before, now);
         handedOn = now;
         // Saving comes last, so that a slow disk does not delay new routes.
@@ -186,7 +186,7 @@ public final class RoutingStage implements Stage, DiagnosticsProvider {
             routing.get()
                     .discovered()
                     .filter(now -> !now.facts().recovering())
-                    .map(DiscoveredRouting::saved)
+                    .map(DiscoveryRoutingResult::saved)
                     .ifPresent(disk::save);
         }
     }
@@ -219,11 +219,11 @@ public final class RoutingStage implements Stage, DiagnosticsProvider {
             Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked =
                     inputs.checked().apply(before);
             RoutingDecision next = FleetRouting.decide(sources.facts(memory, checked), memory);
-            next.discovered().stream().flatMap(DiscoveredRouting::goneEvents).forEach(events::emit);
+            next.discovered().stream().flatMap(DiscoveryRoutingResult::goneEvents).forEach(events::emit);
             if (next.discovered().map(sources::prepare).orElse(false)) {
                 next = FleetRouting.decide(sources.facts(next.memory(), checked), next.memory());
                 next.discovered().stream()
-                        .flatMap(DiscoveredRouting::goneEvents)
+                        .flatMap(DiscoveryRoutingResult::goneEvents)
                         .forEach(events::emit);
             }
             publish(next);
@@ -236,7 +236,7 @@ public final class RoutingStage implements Stage, DiagnosticsProvider {
 
     /** A node that has given its turn away must still know that after a crash, so the holders are saved before any peer hears of them. */
     private void publish(RoutingDecision next) {
-        RouteHolderLedger holders = next.memory().holders.ledger();
+        StoredRouteHolders holders = next.memory().holders.ledger();
         if (holders.equals(routing.get().memory().holders.ledger())) {
             routing.set(next);
             return;
@@ -247,7 +247,7 @@ public final class RoutingStage implements Stage, DiagnosticsProvider {
         }
     }
 
-    private void testLinks(DiscoveredState state) {
+    private void testLinks(ConfigWithDiscoveredServices state) {
         sources.links.follow(
                 state.choices(),
                 inputs.contact().get(),
@@ -292,7 +292,7 @@ public final class RoutingStage implements Stage, DiagnosticsProvider {
     }
 
     /** Returns what other stages read of the last decision. */
-    public RoutingView view() {
+    public CurrentRoutingQueries view() {
         return view;
     }
 

@@ -8,17 +8,17 @@ import java.util.Map;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.docker.ContainersByLabelLookup;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
-import org.bolabaden.outrider.fleet.docker.ReplicaContainerInfo;
+import org.bolabaden.outrider.fleet.docker.ContainerNameAndImage;
 import org.bolabaden.outrider.fleet.gone.RouteClaimOutcome;
 
 /** Which containers stand behind one node's copies, by the service's name. It decides nothing, and is only shown. Pure. */
-public record ServiceContainers(Map<String, List<ReplicaContainerInfo>> byService) {
+public record ServiceContainers(Map<String, List<ContainerNameAndImage>> byService) {
     public static final ServiceContainers NONE = new ServiceContainers(Map.of());
 
     /** Finds the containers of this node's offers. A refused container stands behind no copy. */
     static ServiceContainers of(List<RouteClaimOutcome> own, LocalPublishedServices docker) {
         ContainersByLabelLookup asking = new ContainersByLabelLookup(docker);
-        Map<String, List<ReplicaContainerInfo>> found = new HashMap<>();
+        Map<String, List<ContainerNameAndImage>> found = new HashMap<>();
         for (RouteClaimOutcome copy : own) {
             copy.service()
                     .filter(_ -> !copy.refused())
@@ -28,12 +28,12 @@ public record ServiceContainers(Map<String, List<ReplicaContainerInfo>> byServic
         found.values().removeIf(List::isEmpty);
         found.replaceAll((_, all) -> all.stream()
                 .distinct()
-                .sorted(Comparator.comparing(ReplicaContainerInfo::name))
+                .sorted(Comparator.comparing(ContainerNameAndImage::name))
                 .toList());
         return new ServiceContainers(found);
     }
 
-    public List<ReplicaContainerInfo> behind(ServiceName service) {
+    public List<ContainerNameAndImage> behind(ServiceName service) {
         return byService.getOrDefault(service.value(), List.of());
     }
 }

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.files.FileContent;
@@ -24,14 +24,14 @@ final class SettingsFromHaproxyConfig {
     static final SettingsFromHaproxyConfig NONE = new SettingsFromHaproxyConfig("");
 
     private final Optional<String> hopKey;
-    private final Optional<NodeForwardingSecret> mark;
+    private final Optional<NodeToNodeRequestSecret> mark;
     private final Set<Integer> ports;
 
     private SettingsFromHaproxyConfig(String text) {
         this.hopKey = KEY.matcher(text).results().map(found -> found.group(1)).findFirst();
         this.mark = MARK.matcher(text)
                 .results()
-                .map(found -> new NodeForwardingSecret(found.group(1)))
+                .map(found -> new NodeToNodeRequestSecret(found.group(1)))
                 .findFirst();
         this.ports = PORT.matcher(text)
                 .results()
@@ -59,7 +59,7 @@ final class SettingsFromHaproxyConfig {
         return hopKey;
     }
 
-    Optional<NodeForwardingSecret> mark() {
+    Optional<NodeToNodeRequestSecret> mark() {
         return mark;
     }
 

@@ -43,7 +43,7 @@ final class StateLossRecovery {
      *
      * @param down the peers that are not waited for, since several requests in a row have failed. One late answer must not cost their routes
      */
-    boolean endsWith(DiscoveredRouting decided, Supplier<Set<NodeName>> down) {
+    boolean endsWith(DiscoveryRoutingResult decided, Supplier<Set<NodeName>> down) {
         boolean ends = underWay && (end.hasPassed() || isComplete(decided, down.get()));
         if (ends) {
             underWay = false;
@@ -51,7 +51,7 @@ final class StateLossRecovery {
         return ends;
     }
 
-    private static boolean isComplete(DiscoveredRouting decided, Set<NodeName> down) {
+    private static boolean isComplete(DiscoveryRoutingResult decided, Set<NodeName> down) {
         FleetRoutingInput facts = decided.facts();
         LatestPeerReports peers = facts.peers();
         boolean heard = peers.removed()

@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.MachineAddresses;
+import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
 import org.bolabaden.outrider.fleet.traefik.ApiConnection.Address;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -30,7 +30,7 @@ record ApiAddresses(List<InetAddress> addresses, List<Address> direct) {
      *
      * @param edge where visitors reach Traefik
      */
-    static ApiAddresses of(URI edge, MachineAddresses machine) {
+    static ApiAddresses of(URI edge, LocalInterfaceAddresses machine) {
         String host = String.valueOf(edge.getHost()).replaceAll("[\\[\\]]", "");
         InetAddress target = InetAddress.ofLiteral(HostName.isAddress(host) && machine.has(host) ? host : "127.0.0.1");
         int port = edge.getPort() >= 0 ? edge.getPort() : "https".equals(edge.getScheme()) ? HTTPS : HTTP;

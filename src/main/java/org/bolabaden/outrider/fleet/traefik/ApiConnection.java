@@ -16,7 +16,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
-import org.bolabaden.outrider.support.http.ByteConnection;
+import org.bolabaden.outrider.support.http.BlockingConnection;
 import org.bolabaden.outrider.support.http.HttpExchange;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +51,7 @@ final class ApiConnection implements AutoCloseable {
         }
     }
 
-    private record Streams(Socket socket) implements ByteConnection {
+    private record Streams(Socket socket) implements BlockingConnection {
         @Override
         public int read(byte[] into) throws IOException {
             return socket.getInputStream().read(into);

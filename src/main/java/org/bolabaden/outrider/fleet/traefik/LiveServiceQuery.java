@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
-import org.bolabaden.outrider.fleet.traefik.model.ServiceTree;
+import org.bolabaden.outrider.fleet.traefik.model.NestedServiceServerFinder;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -34,7 +34,7 @@ public final class LiveServiceQuery {
      *
      * @param services none if the API did not answer
      */
-    private record Reading(Set<DrainId> drains, ServiceTree services, Deadline stale) {}
+    private record Reading(Set<DrainId> drains, NestedServiceServerFinder services, Deadline stale) {}
 
     LiveServiceQuery(Runnable wakePoller) {
         this.wakePoller = wakePoller;
@@ -45,7 +45,7 @@ public final class LiveServiceQuery {
      *
      * @return empty until Traefik has been asked during exactly these drains
      */
-    public Optional<ServiceTree> during(Set<DrainId> drains) {
+    public Optional<NestedServiceServerFinder> during(Set<DrainId> drains) {
         Optional<Reading> known =
                 Optional.ofNullable(last).filter(reading -> reading.drains().equals(drains));
         if ((known.isEmpty() || known.get().stale().hasPassed()) && asked.getAndSet(drains) == null) {
@@ -59,8 +59,8 @@ public final class LiveServiceQuery {
         Set<DrainId> drains = asked.getAndSet(null);
         if (drains != null) {
             long began = System.nanoTime();
-            ServiceTree services =
-                    new ServiceTree(api.map(LiveServiceQuery::list).orElse(Map.of()));
+            NestedServiceServerFinder services =
+                    new NestedServiceServerFinder(api.map(LiveServiceQuery::list).orElse(Map.of()));
             Duration pause = Duration.ofNanos(
                     Math.clamp(SHARE * (System.nanoTime() - began), SHORTEST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos()));
             last = new Reading(drains, services, Deadline.after(pause));

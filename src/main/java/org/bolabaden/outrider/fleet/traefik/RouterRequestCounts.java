@@ -29,7 +29,7 @@ public final class RouterRequestCounts implements Supplier<Optional<Map<String, 
                         poller.running().map(config -> summed.of(List.of(counts, config), () -> sum(counts, config))));
     }
 
-    private static Map<String, ResponseCounts> sum(RouterStatusCounts counts, TraefikConfig config) {
+    private static Map<String, ResponseCounts> sum(RouterHttpStatusCounts counts, TraefikConfig config) {
         Map<String, ResponseCounts> sums = new HashMap<>();
         counts.ofRouters().forEach((series, counted) -> {
             Router router = config.http().routers().get(series.router());

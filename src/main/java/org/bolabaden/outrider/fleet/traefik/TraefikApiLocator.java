@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.MachineAddresses;
+import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -119,7 +119,7 @@ final class TraefikApiLocator {
                         own.find(
                                 rendered.get(),
                                 settings.traefik(),
-                                ApiAddresses.of(edge.orElseThrow(), MachineAddresses.read()),
+                                ApiAddresses.of(edge.orElseThrow(), LocalInterfaceAddresses.read()),
                                 refused),
                         reading);
             } catch (IOException failed) {

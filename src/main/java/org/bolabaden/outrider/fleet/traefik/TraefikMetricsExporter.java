@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.traefik.TraefikCounters.OfService;
+import org.bolabaden.outrider.fleet.traefik.TraefikServiceCounters.OfService;
 import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -65,7 +65,7 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
 
     private int failures;
     private TraefikHttpClient.Answer lastPage = TraefikHttpClient.Answer.NONE;
-    private @Nullable TraefikCounters parsed;
+    private @Nullable TraefikServiceCounters parsed;
     private volatile CountDownLatch nextReading = new CountDownLatch(1);
     private volatile long changedAt = System.nanoTime();
     private volatile Deadline refreshFrom = Deadline.now();
@@ -74,14 +74,14 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
     private volatile @Nullable Reading last;
     private final ObservableValue<Optional<Map<String, ResponseCounts>>> responses =
             new ObservableValue<>(Optional.empty());
-    private final ObservableValue<RouterStatusCounts> results = new ObservableValue<>(RouterStatusCounts.NONE);
+    private final ObservableValue<RouterHttpStatusCounts> results = new ObservableValue<>(RouterHttpStatusCounts.NONE);
 
     /**
      * One reading of Traefik's counters.
      *
      * @param stale when they become too old to be used
      */
-    private record Reading(TraefikCounters counters, Deadline stale) {}
+    private record Reading(TraefikServiceCounters counters, Deadline stale) {}
 
     /**
      * Reads nothing before {@link #start()}.
@@ -160,7 +160,7 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
             return;
         }
         try {
-            TraefikHttpClient.Answer page = TraefikHttpClient.metrics(from.get(), TraefikCounters.RELEVANT, lastPage);
+            TraefikHttpClient.Answer page = TraefikHttpClient.metrics(from.get(), TraefikServiceCounters.RELEVANT, lastPage);
             if (parsed == null || !page.equals(lastPage)) {
                 parsed = read(page.text());
                 lastPage = page;
@@ -182,14 +182,14 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
     }
 
     /** Reads a page that differs from the last one. */
-    private TraefikCounters read(String page) {
+    private TraefikServiceCounters read(String page) {
         TraefikRequestCounts requests = TraefikRequestCounts.read(page);
-        results.set(RouterStatusCounts.read(page));
+        results.set(RouterHttpStatusCounts.read(page));
         changedAt = System.nanoTime();
         synchronized (this) {
             growth.see(requests.startMillis(), requests.startMillis() > startMillis, requests.counters());
         }
-        return TraefikCounters.read(page);
+        return TraefikServiceCounters.read(page);
     }
 
     private synchronized void noteReading() {
@@ -220,7 +220,7 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
         return Optional.ofNullable(last).filter(read -> !read.stale().hasPassed());
     }
 
-    private void write(MetricsWriter out, TraefikCounters counters) {
+    private void write(MetricsWriter out, TraefikServiceCounters counters) {
         Map<String, OfService> present = new LinkedHashMap<>();
         for (ServiceName service : services.get()) {
             OfService counted = counters.services().get(service.value());
@@ -256,13 +256,13 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
     }
 
     /** Returns the statuses of the last reading; the same object until a counter changes. */
-    public RouterStatusCounts results() {
+    public RouterHttpStatusCounts results() {
         return results.get();
     }
 
     /** Returns the {@link #results}, or empty while the metrics cannot be read. */
-    Optional<RouterStatusCounts> presentResults() {
-        RouterStatusCounts now = results.get();
+    Optional<RouterHttpStatusCounts> presentResults() {
+        RouterHttpStatusCounts now = results.get();
         return Optional.ofNullable(last).map(_ -> now);
     }
 
@@ -271,9 +271,9 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
         Optional<URI> from = url.get().filter(_ -> isUp());
         try {
             return from.isPresent()
-                    && UnfinishedRequests.areNone(
+                    && IdleHttpsServiceDetector.areNone(
                             TraefikHttpClient.metrics(
-                                            from.get(), UnfinishedRequests.METRICS, TraefikHttpClient.Answer.NONE)
+                                            from.get(), IdleHttpsServiceDetector.METRICS, TraefikHttpClient.Answer.NONE)
                                     .text(),
                             traefikServices);
         } catch (IOException silent) {

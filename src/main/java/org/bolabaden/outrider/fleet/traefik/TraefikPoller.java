@@ -60,7 +60,7 @@ public final class TraefikPoller implements Stage {
     private final TraefikProbeRateLimiter budget;
     private final ApiHealth health;
     private final TraefikSnapshotReader reader;
-    private final TlsAlpnUsageCache tlsChallenge = new TlsAlpnUsageCache();
+    private final AcmeTlsChallengeEnabledCache tlsChallenge = new AcmeTlsChallengeEnabledCache();
     private final HttpsEntryPointSearch httpsSearch;
     private final PeriodicWorker worker;
     private final LiveRouterQuery allRouters = new LiveRouterQuery(this::wakeUp);

@@ -25,7 +25,7 @@ public record Drain(
         Optional<Instant> until,
         boolean forced,
         NodeName by,
-        Optional<SiteClosure> closure) {
+        Optional<MaintenancePageSettings> closure) {
 
     /** Creates a drain that closes no site. */
     public Drain(
@@ -39,7 +39,7 @@ public record Drain(
     }
 
     /** Returns this drain for a site that is closed, and so stays drained whatever its backends do. */
-    Drain closing(SiteClosure site) {
+    Drain closing(MaintenancePageSettings site) {
         return new Drain(target, reason, since, until, true, by, Optional.of(site));
     }
 

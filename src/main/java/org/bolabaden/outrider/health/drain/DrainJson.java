@@ -22,7 +22,7 @@ public record DrainJson(
         Optional<Instant> until,
         boolean forced,
         Optional<String> by,
-        Optional<SiteClosure> closes)
+        Optional<MaintenancePageSettings> closes)
         implements JsonRecord {
     /** Returns a node's own drains. */
     public static List<DrainJson> made(LocalDrains own) {

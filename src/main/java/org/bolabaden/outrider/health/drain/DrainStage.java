@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
 import org.bolabaden.outrider.support.files.FailedWriteRetrier;
-import org.bolabaden.outrider.support.files.MonitoredStateWriter;
+import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
@@ -32,7 +32,7 @@ public final class DrainStage implements FailedWriteRetrier {
     // This node's drains, written under the lock "changing". Expired ones may remain until the next plan.
     private volatile DrainsWithClockOffset held;
     // The state file is guarded by the lock "changing".
-    private final MonitoredStateWriter stateWriter;
+    private final FailureReportingStateWriter stateWriter;
 
     /** Creates the stage with the saved drains, assuming a clock that is never set. */
     public DrainStage(
@@ -62,7 +62,7 @@ public final class DrainStage implements FailedWriteRetrier {
         this.others = others;
         this.events = events;
         this.clock = clock;
-        this.stateWriter = new MonitoredStateWriter(events, "a restart now would forget what is drained");
+        this.stateWriter = new FailureReportingStateWriter(events, "a restart now would forget what is drained");
         this.held = new DrainsWithClockOffset(read(), steps.get());
     }
 
@@ -159,7 +159,7 @@ public final class DrainStage implements FailedWriteRetrier {
     }
 
     /** Starts or changes the drain of a service whose visitors get the maintenance page, and saves it before returning. */
-    public Drain closeSite(ServiceName service, DrainRequest request, SiteClosure closure) {
+    public Drain closeSite(ServiceName service, DrainRequest request, MaintenancePageSettings closure) {
         synchronized (changing) {
             return start(
                     begun(new DrainTarget.OfService(service), request, clock.instant())

@@ -132,8 +132,8 @@ public record Drains(List<Drain> all) {
     }
 
     /** Returns the services whose visitors get the maintenance page. Of two nodes' pages for one service, the later one counts. */
-    public Map<ServiceName, SiteClosure> closures() {
-        Map<ServiceName, SiteClosure> closures = new TreeMap<>();
+    public Map<ServiceName, MaintenancePageSettings> closures() {
+        Map<ServiceName, MaintenancePageSettings> closures = new TreeMap<>();
         all.stream()
                 .filter(drain -> drain.closure().isPresent())
                 .sorted(Comparator.comparing(Drain::since))

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 
@@ -43,7 +43,7 @@ record LatencyComparison(double own, double twin) {
     /** Returns false if no request may be sent, or a login would answer it. */
     static boolean canTell(HealthyUndrainedBackends twins) {
         return FrontPageProbeResults.canCompare(twins)
-                && twins.service().route().stream().allMatch(route -> route.guard() == InterceptingMiddlewareKind.NONE);
+                && twins.service().route().stream().allMatch(route -> route.guard() == AuthMiddlewarePresence.NONE);
     }
 
     /** Asks each copy once. The result does not wait for a copy that has lost, since its queue may be long. */

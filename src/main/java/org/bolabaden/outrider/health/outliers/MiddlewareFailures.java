@@ -14,8 +14,8 @@ import org.bolabaden.outrider.support.observe.ResponseCounts;
  * its router, and at no service. Time is an argument.
  */
 final class MiddlewareFailures {
-    private final CounterDeltas<String> ofRouters = new CounterDeltas<>();
-    private final CounterDeltas<String> ofServices = new CounterDeltas<>();
+    private final ProxyRequestCounterDeltas<String> ofRouters = new ProxyRequestCounterDeltas<>();
+    private final ProxyRequestCounterDeltas<String> ofServices = new ProxyRequestCounterDeltas<>();
 
     /**
      * Returns the routers at which more requests have failed since the last reading than at their services.

@@ -50,8 +50,8 @@ public final class OutlierStage implements Stage, DiagnosticsProvider {
     private final Runnable replan;
     private final EventSink events;
     private final PeriodicWorker worker;
-    private final CounterDeltas<BackendId> haproxy = new CounterDeltas<>();
-    private final TraefikRequestAttribution traefik = new TraefikRequestAttribution();
+    private final ProxyRequestCounterDeltas<BackendId> haproxy = new ProxyRequestCounterDeltas<>();
+    private final TraefikRequestsToBackendsMapper traefik = new TraefikRequestsToBackendsMapper();
     private final MiddlewareFailures middlewares = new MiddlewareFailures();
     private final BackendLatencies latencies = new BackendLatencies();
     private Optional<Map<String, ResponseCounts>> routerCounts = Optional.empty();
@@ -87,7 +87,7 @@ public final class OutlierStage implements Stage, DiagnosticsProvider {
             Supplier<Map<String, List<String>>> routers,
             Supplier<Optional<Map<String, ResponseCounts>>> routerCounts,
             Supplier<Set<ServiceName>> unlikeGuards,
-            SaturatedCopies fullCopies,
+            SaturatedBackendAnnouncements fullCopies,
             Prober prober) {}
 
     /** Makes checks beside the schedule. */
@@ -225,8 +225,8 @@ public final class OutlierStage implements Stage, DiagnosticsProvider {
         }
     }
 
-    private void countInTraefik(List<TraefikRequestAttribution.Counted> grown, Instant now) {
-        for (TraefikRequestAttribution.Counted counted : grown) {
+    private void countInTraefik(List<TraefikRequestsToBackendsMapper.Counted> grown, Instant now) {
+        for (TraefikRequestsToBackendsMapper.Counted counted : grown) {
             count(counted.backends(), counted.outcomes(), now);
             pools.countInTraefik(counted, now);
             if (counted.backends().size() == 1 && counted.outcomes().answered() > 0) {

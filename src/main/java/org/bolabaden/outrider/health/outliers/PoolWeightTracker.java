@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.weights.LocalQueueingEvidence;
 import org.bolabaden.outrider.health.weights.LocalQueueingEvidence.Spread;
 import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
-import org.bolabaden.outrider.health.weights.PoolMember;
+import org.bolabaden.outrider.health.weights.ServerTrafficSample;
 import org.bolabaden.outrider.health.weights.PoolWeightAdjustments;
 import org.bolabaden.outrider.health.weights.WeightController;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
@@ -109,7 +109,7 @@ final class PoolWeightTracker {
     void step(Facts facts, Instant now) {
         List<Backend> weighed = weighable(facts).toList();
         LocalQueueingEvidence found = watchQueue(facts, weighed, takeFromTraefik(facts, now), now);
-        List<PoolMember> members =
+        List<ServerTrafficSample> members =
                 weighed.stream().map(backend -> member(backend, facts)).toList();
         shares = controller.step(
                 members,
@@ -129,8 +129,8 @@ final class PoolWeightTracker {
         }
         several = members.size() > 1;
         allBusy =
-                shares.overloaded().isPresent() && (allBusy || members.stream().allMatch(PoolMember::busy));
-        neededAt = pending.isEmpty() && isCalm() && members.stream().noneMatch(PoolMember::busy) ? neededAt : now;
+                shares.overloaded().isPresent() && (allBusy || members.stream().allMatch(ServerTrafficSample::busy));
+        neededAt = pending.isEmpty() && isCalm() && members.stream().noneMatch(ServerTrafficSample::busy) ? neededAt : now;
         steppedAt = now;
         pending.clear();
         considerCountingApart(facts, now);
@@ -242,12 +242,12 @@ final class PoolWeightTracker {
         return fixed && up.size() > 1 ? Stream.empty() : up.stream();
     }
 
-    private PoolMember member(Backend backend, Facts facts) {
+    private ServerTrafficSample member(Backend backend, Facts facts) {
         BackendId id = backend.id();
         RequestOutcomes outcomes = pending.getOrDefault(id, RequestOutcomes.NONE);
         boolean busy = facts.busy().contains(id);
         boolean leftToChecks = !busy && facts.twins().doubted().contains(id);
-        return new PoolMember(
+        return new ServerTrafficSample(
                 id,
                 facts.balancing().weights().getOrDefault(id, backend.weight().value()),
                 facts.prefers(backend),

@@ -32,7 +32,7 @@ public final class PoolWeightTrackers {
 
     private final OutlierStage.Inputs inputs;
     private final PerServiceExceptionGuard faults;
-    private final CounterDeltas<BackendId> haproxy = new CounterDeltas<>();
+    private final ProxyRequestCounterDeltas<BackendId> haproxy = new ProxyRequestCounterDeltas<>();
     private final Map<ServiceName, PoolWeightTracker> pools = new HashMap<>();
     private final Map<ServiceName, CompletableFuture<LatencyComparison>> races = new HashMap<>();
     private int raceNumber;
@@ -42,7 +42,7 @@ public final class PoolWeightTrackers {
         this.inputs = inputs;
     }
 
-    void countInTraefik(TraefikRequestAttribution.Counted counted, Instant now) {
+    void countInTraefik(TraefikRequestsToBackendsMapper.Counted counted, Instant now) {
         pool(counted.backends().iterator().next(), now).countInTraefik(counted.backends(), counted.outcomes(), now);
     }
 

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.health.probe;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 
@@ -25,7 +25,7 @@ public record ProbeSettings(
         Supplier<SSLContext> tls,
         Predicate<ServiceName> namesHost,
         NodeName node,
-        AllowedAddressPolicy addresses) {
+        OutboundAddressPolicy addresses) {
     public ProbeSettings {
         if (maxConcurrent < 1 || maxConcurrent > 65_536) {
             throw new IllegalArgumentException("maxConcurrent out of range: " + maxConcurrent + " (1 to 65536)");

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 
 /**
- * Asks the backends of {@linkplain RedisPoolHeuristics Redis pools} for their roles, and reports a pool that has a primary and a
+ * Asks the backends of {@linkplain LikelyRedisPoolDetector Redis pools} for their roles, and reports a pool that has a primary and a
  * replica. It has no schedule: a question follows a check that has passed, so a backend that is down gets none.
  */
 public final class MixedRolePoolDetector implements Stage, DiagnosticsProvider {
@@ -84,7 +84,7 @@ public final class MixedRolePoolDetector implements Stage, DiagnosticsProvider {
     void follow() {
         Map<BackendId, Member> next = new HashMap<>();
         for (Service service : written.get().services().values()) {
-            for (Backend backend : RedisPoolHeuristics.askable(service)) {
+            for (Backend backend : LikelyRedisPoolDetector.askable(service)) {
                 Member known = members.get(backend.id());
                 next.put(
                         backend.id(),
@@ -145,7 +145,7 @@ public final class MixedRolePoolDetector implements Stage, DiagnosticsProvider {
                                 primary.id().endpoint() + " is a primary and "
                                         + replica.id().endpoint()
                                         + " is a replica, which refuses writes, but both get sessions",
-                                "Add the line 'primary: " + RedisPoolHeuristics.nameOf(primary, service) + "' to tcp."
+                                "Add the line 'primary: " + LikelyRedisPoolDetector.nameOf(primary, service) + "' to tcp."
                                         + service.name()
                                         + " in services.yaml. For failover, set sentinel instead (docs/reference/services.md#redis).",
                                 now)));

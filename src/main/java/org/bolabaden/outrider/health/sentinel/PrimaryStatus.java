@@ -14,11 +14,11 @@ import org.bolabaden.outrider.health.sentinel.decision.Failover;
 import org.bolabaden.outrider.health.sentinel.decision.LastRoleReplies;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryDetector;
-import org.bolabaden.outrider.health.sentinel.decision.RolePrimaryDetector;
+import org.bolabaden.outrider.health.sentinel.decision.RoleCommandPrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.Sentinel;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.StaticPrimaryDetector;
-import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryTrackingConfig;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
@@ -90,12 +90,12 @@ public record PrimaryStatus(
             List<RedisConnectionStatus> sentinels,
             List<RedisConnectionStatus> servers,
             Map<Endpoint, Optional<MinReplicas>> minReplicas) {
-        TrackedMaster followed = detector.followed();
+        PrimaryTrackingConfig followed = detector.followed();
         return new PrimaryStatus(
                 followed.service(),
                 switch (detector) {
                     case SentinelPrimaryDetector tracker -> "sentinel";
-                    case RolePrimaryDetector byRole -> "role";
+                    case RoleCommandPrimaryDetector byRole -> "role";
                     case StaticPrimaryDetector byHand -> "by hand";
                 },
                 Optional.of(followed.master()).filter(name -> !name.isEmpty()),
@@ -135,7 +135,7 @@ public record PrimaryStatus(
                 switch (detector) {
                     case SentinelPrimaryDetector tracker ->
                         Optional.of(tracker.reports().roles());
-                    case RolePrimaryDetector byRole -> Optional.of(byRole.roles());
+                    case RoleCommandPrimaryDetector byRole -> Optional.of(byRole.roles());
                     case StaticPrimaryDetector byHand -> Optional.empty();
                 };
         reached.stream()

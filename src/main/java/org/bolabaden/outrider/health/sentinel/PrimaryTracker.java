@@ -17,14 +17,14 @@ import org.bolabaden.outrider.health.sentinel.decision.LastPrimaryDecision;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
-import org.bolabaden.outrider.health.sentinel.decision.RolePrimaryDetector;
+import org.bolabaden.outrider.health.sentinel.decision.RoleCommandPrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.SavedPrimary;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdateMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.decision.StaticPrimaryDetector;
-import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryTrackingConfig;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.risks.FailoverReadiness;
 import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
@@ -60,18 +60,18 @@ public final class PrimaryTracker {
     private PrimaryDetector follow(SinglePrimaryService watch, @Nullable PrimaryDetector before, Instant now) {
         return switch (watch.source()) {
             case PrimaryDetectionMethod.Sentinels sentinels -> {
-                TrackedMaster followed = TrackedMaster.of(watch, sentinels.settings());
+                PrimaryTrackingConfig followed = PrimaryTrackingConfig.of(watch, sentinels.settings());
                 SavedPrimary old = remembered(watch.service(), SavedPrimary.bySentinels(followed.master()));
                 yield before instanceof SentinelPrimaryDetector known
                         ? known.following(followed)
                         : SentinelPrimaryDetector.begin(followed, old.standing(), old.timeline(), now);
             }
             case PrimaryDetectionMethod.ByRole _ -> {
-                TrackedMaster followed = withoutSentinels(watch);
+                PrimaryTrackingConfig followed = withoutSentinels(watch);
                 SavedPrimary old = remembered(watch.service(), SavedPrimary.BY_ROLE);
-                yield before instanceof RolePrimaryDetector known
+                yield before instanceof RoleCommandPrimaryDetector known
                         ? known.following(followed)
-                        : RolePrimaryDetector.begin(followed, old.standing(), old.timeline(), now);
+                        : RoleCommandPrimaryDetector.begin(followed, old.standing(), old.timeline(), now);
             }
             case PrimaryDetectionMethod.Named named ->
                 new StaticPrimaryDetector(
@@ -84,8 +84,8 @@ public final class PrimaryTracker {
         };
     }
 
-    private static TrackedMaster withoutSentinels(SinglePrimaryService watch) {
-        return new TrackedMaster(watch.service(), "", List.of(), watch.listed(), Optional.empty());
+    private static PrimaryTrackingConfig withoutSentinels(SinglePrimaryService watch) {
+        return new PrimaryTrackingConfig(watch.service(), "", List.of(), watch.listed(), Optional.empty());
     }
 
     private SavedPrimary remembered(ServiceName service, String source) {

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
@@ -36,7 +36,7 @@ import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
-import org.bolabaden.outrider.support.files.MonitoredStateWriter;
+import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -72,7 +72,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     private final FailoverRiskDiagnostics failovers = new FailoverRiskDiagnostics();
     private volatile List<SinglePrimaryService> watches = List.of();
     private volatile PrimaryTracker.Snapshot inForce = new PrimaryTracker.Snapshot(Map.of());
-    private final AllowedAddressPolicy addresses;
+    private final OutboundAddressPolicy addresses;
     private final Runnable whenChanged;
 
     // This lock guards the publishing of decisions, which several threads do.
@@ -80,7 +80,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     private final BackgroundWriter disk = new BackgroundWriter("primaries-file");
     private volatile PrimaryStateFile written;
     private Instant writtenAt = Instant.EPOCH;
-    private final MonitoredStateWriter stateWriter;
+    private final FailureReportingStateWriter stateWriter;
     private Attention attention = new Attention(List.of(), Set.of(), Map.of());
 
     /** The services whose servers the connector asks, and which of them it asks more often. */
@@ -96,7 +96,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     public PrimaryTrackingStage(
             SentinelConnector connector,
             Path stateDirectory,
-            AllowedAddressPolicy addresses,
+            OutboundAddressPolicy addresses,
             Runnable whenChanged,
             EventSink events,
             InstantSource clock) {
@@ -106,7 +106,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
         this.file = PrimaryStateFile.in(stateDirectory);
         this.events = events;
         this.clock = clock;
-        this.stateWriter = new MonitoredStateWriter(
+        this.stateWriter = new FailureReportingStateWriter(
                 events, "if Outrider restarted now," + " it would forget the current primaries");
         this.written = read();
         this.tracker = new PrimaryTracker(written);

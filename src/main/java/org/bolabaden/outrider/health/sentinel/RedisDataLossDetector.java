@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.replies.PrimaryServerInfo;
-import org.bolabaden.outrider.health.sentinel.replies.ServerInfo;
+import org.bolabaden.outrider.health.sentinel.replies.PrimarySettingsAndState;
+import org.bolabaden.outrider.health.sentinel.replies.RedisInfoReply;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.FaultTracker;
@@ -28,10 +28,10 @@ final class RedisDataLossDetector {
     private final FaultTracker<ServiceName> warned = new FaultTracker<>();
     private final Map<ServiceName, DataLoss> losses = new ConcurrentHashMap<>();
 
-    private record Seen(Endpoint primary, ServerInfo info) {}
+    private record Seen(Endpoint primary, RedisInfoReply info) {}
 
     /** Compares each primary with its last report, and returns the new restart and persistence events. */
-    List<Event> look(PrimaryTracker.Snapshot snapshot, Map<Endpoint, PrimaryServerInfo> facts, Instant now) {
+    List<Event> look(PrimaryTracker.Snapshot snapshot, Map<Endpoint, PrimarySettingsAndState> facts, Instant now) {
         seen.keySet().retainAll(snapshot.services());
         warned.retain(snapshot.services());
         losses.keySet().retainAll(snapshot.services());
@@ -39,7 +39,7 @@ final class RedisDataLossDetector {
         List<Event> events = new ArrayList<>();
         snapshot.finders()
                 .forEach((service, detector) -> detector.offeredAt().ifPresent(primary -> {
-                    PrimaryServerInfo known = facts.getOrDefault(primary, PrimaryServerInfo.NONE);
+                    PrimarySettingsAndState known = facts.getOrDefault(primary, PrimarySettingsAndState.NONE);
                     known.info()
                             .flatMap(info -> restart(service, new Seen(primary, info), now))
                             .ifPresent(events::add);

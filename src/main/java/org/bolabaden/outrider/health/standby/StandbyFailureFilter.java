@@ -34,7 +34,7 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
     private final Function<BackendId, Optional<BackendHealth>> health;
     private final Function<Backend, CompletionStage<ProbeResult>> prober;
     private final ProbeListener judge;
-    private final RoleCheckedServices pools = new RoleCheckedServices();
+    private final PrimaryStandbyServiceDetector pools = new PrimaryStandbyServiceDetector();
     private final Map<BackendId, Instant> portTriedAt = new HashMap<>();
     private final Set<BackendId> portClosed = ConcurrentHashMap.newKeySet();
     private volatile Map<BackendId, HaproxyServerReport> reports = Map.of();
@@ -97,7 +97,7 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
             Backend backend, ProbeResult result, Optional<HaproxyServerReport> report) {
         return Optional.ofNullable(services.get(backend.id().service()))
                 .flatMap(service -> standby(service, backend, result, report))
-                .map(why -> RoleCheckRecognizer.isPostgres(backend, report) && isPortClosed(backend, result.at())
+                .map(why -> PrimaryStandbyCheckRecognizer.isPostgres(backend, report) && isPortClosed(backend, result.at())
                         ? new FailureReason(FailureReason.Kind.REFUSED)
                         : why);
     }
@@ -107,15 +107,15 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
         boolean passesOurs = result.failure()
                 .filter(why -> !why.kind().equals(FailureReason.Kind.HAPROXY))
                 .isEmpty();
-        boolean aboutHealth = RoleCheckRecognizer.asksForHealth(backend.check()) && !result.passed();
-        if (!RoleCheckRecognizer.byFiles(service)
+        boolean aboutHealth = PrimaryStandbyCheckRecognizer.asksForHealth(backend.check()) && !result.passed();
+        if (!PrimaryStandbyCheckRecognizer.byFiles(service)
                 .orElseGet(() -> !aboutHealth
                         && report.filter(one -> pools.asksRole(backend, one)).isPresent())) {
             return Optional.empty();
         }
-        boolean declinesOurs = RoleCheckRecognizer.declines(backend.check(), result);
+        boolean declinesOurs = PrimaryStandbyCheckRecognizer.declines(backend.check(), result);
         if (report.filter(HaproxyServerReport::declines).isPresent()
-                && (declinesOurs || (passesOurs && !RoleCheckRecognizer.isSealedVault(backend.check(), result)))) {
+                && (declinesOurs || (passesOurs && !PrimaryStandbyCheckRecognizer.isSealedVault(backend.check(), result)))) {
             return Optional.of(FailureReason.STANDBY_IN_HAPROXY);
         }
         return declinesOurs && !passesOurs && mayGoOut(service, backend)

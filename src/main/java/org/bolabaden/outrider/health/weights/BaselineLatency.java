@@ -19,7 +19,7 @@ final class BaselineLatency {
     private double responses;
 
     /** Takes the latencies of the servers that have their whole weight, and returns the normal one; 0 while it is unknown. */
-    double next(List<ServerLatency> servers, double typical, double rate, double elapsed) {
+    double next(List<ServerLatencyTracker> servers, double typical, double rate, double elapsed) {
         if (servers.size() < 2) {
             return seconds;
         }
@@ -29,7 +29,7 @@ final class BaselineLatency {
             seconds = typical;
         }
         DoubleSummaryStatistics all =
-                servers.stream().mapToDouble(ServerLatency::steady).summaryStatistics();
+                servers.stream().mapToDouble(ServerLatencyTracker::steady).summaryStatistics();
         seconds = Math.min(all.getMax(), seconds + Math.max(0, all.getMin() - seconds) * elapsed / RISE_SECONDS);
         return seconds;
     }

@@ -27,8 +27,8 @@ record PoolRequestTotals(
      * @param shortest the time with which it counts at least
      * @param longest the time with which it counts at most
      */
-    static PoolRequestTotals of(WeightedServer server, boolean timed, double shortest, double longest) {
-        ServerLatency times = server.times();
+    static PoolRequestTotals of(ServerWeightState server, boolean timed, double shortest, double longest) {
+        ServerLatencyTracker times = server.times();
         Ewma errors = server.errors().lasting();
         double share = server.share();
         double time = Math.max(shortest, Math.min(times.asPeer(), longest));

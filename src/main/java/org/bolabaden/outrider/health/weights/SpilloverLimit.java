@@ -38,7 +38,7 @@ final class SpilloverLimit {
      * @param news the server's responses since the last step
      * @param together true if the proxy counts all servers as one
      */
-    void step(WeightedServer server, ResponseTimes news, boolean together, double elapsed) {
+    void step(ServerWeightState server, ResponseTimes news, boolean together, double elapsed) {
         batch = batch.plus(news);
         if (batch.responses() >= BATCH) {
             unloaded = Math.min(unloaded, batch.seconds() / (double) batch.responses());

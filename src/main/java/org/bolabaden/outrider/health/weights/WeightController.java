@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.values.Percent;
  * <p>Each server keeps a <i>share</i> of its configured weight, and is in one of three states:
  *
  * <ol>
- *   <li><b>Whole.</b> The share is 1. Cumulative sums (CUSUM) in {@link ServerLatency} and {@link ServerErrors} collect evidence that the
+ *   <li><b>Whole.</b> The share is 1. Cumulative sums (CUSUM) in {@link ServerLatencyTracker} and {@link ServerErrorRateTracker} collect evidence that the
  *       server does worse than its peers. The evidence fades, so chance moves no weight, nor do a few requests a minute.
  *   <li><b>Shedding.</b> The evidence suffices, or outlier detection has the server on trial. The share falls to the target below, within
  *       about a second. It keeps about one request a second, without which no recovery would show.
@@ -39,7 +39,7 @@ import org.bolabaden.outrider.config.registry.values.Percent;
  * <p>The fastest server is not trusted to be the best. No peer counts as faster than the pool's {@link BaselineLatency}. The baseline leaves
  * out a peer that is far faster than that, one with many more errors, and {@link CanaryOverloadGuard}.
  *
- * <p>{@link LocalPreference} starts and ends the spillover from local servers. Behind Traefik, whose figures come too late to follow a
+ * <p>{@link SpilloverController} starts and ends the spillover from local servers. Behind Traefik, whose figures come too late to follow a
  * queue, the proxy then goes by the open requests, and {@link SpilloverLimit} protects the other servers.
  */
 public final class WeightController {
@@ -62,8 +62,8 @@ public final class WeightController {
     // If more of the requests go to other hosts, a hand-written haproxy.cfg has overruled the preference.
     private static final double PREFERENCE_IN_FORCE = 0.1;
 
-    private final Map<BackendId, WeightedServer> servers = new HashMap<>();
-    private final LocalPreference preference = new LocalPreference();
+    private final Map<BackendId, ServerWeightState> servers = new HashMap<>();
+    private final SpilloverController preference = new SpilloverController();
     private final BaselineLatency normalLatency = new BaselineLatency();
     private final Ewma rate = new Ewma();
     private final Ewma elsewhere = new Ewma();
@@ -87,10 +87,10 @@ public final class WeightController {
      * @param delay how long the proxy takes to apply a weight
      */
     public PoolWeightAdjustments step(
-            List<PoolMember> members, Rules rules, LocalQueueingEvidence queue, Duration sinceLast, Duration delay) {
+            List<ServerTrafficSample> members, Rules rules, LocalQueueingEvidence queue, Duration sinceLast, Duration delay) {
         double elapsed = Math.max(1, sinceLast.toNanos()) / 1e9;
         record(members, elapsed);
-        List<PoolMember> locals = members.stream().filter(PoolMember::preferred).toList();
+        List<ServerTrafficSample> locals = members.stream().filter(ServerTrafficSample::preferred).toList();
         boolean prefers = !locals.isEmpty() && locals.size() < members.size();
         boolean noRoom = !lenders.isEmpty() && lenders.values().stream().allMatch(SpilloverLimit::isUsedUp);
         Optional<String> localShares =
@@ -100,7 +100,7 @@ public final class WeightController {
             lowered = lend(members, queue.spread() == LocalQueueingEvidence.Spread.BY_LOAD_TOGETHER, elapsed);
         } else {
             lenders.clear();
-            List<PoolMember> serving = prefers && localShares.isEmpty() && standBy(members) ? locals : members;
+            List<ServerTrafficSample> serving = prefers && localShares.isEmpty() && standBy(members) ? locals : members;
             steer(serving, rules, elapsed, Math.max(elapsed, delay.toNanos() / 1e9));
             lowered = CanaryOverloadGuard.protect(serving, lowered());
         }
@@ -108,11 +108,11 @@ public final class WeightController {
         return shares;
     }
 
-    private Map<BackendId, ReducedWeight> lend(List<PoolMember> members, boolean together, double elapsed) {
-        servers.values().forEach(WeightedServer::restore);
+    private Map<BackendId, ReducedWeight> lend(List<ServerTrafficSample> members, boolean together, double elapsed) {
+        servers.values().forEach(ServerWeightState::restore);
         lenders.keySet().retainAll(servers.keySet());
         Map<BackendId, ReducedWeight> lowered = new HashMap<>();
-        for (PoolMember member : members) {
+        for (ServerTrafficSample member : members) {
             if (!member.preferred()) {
                 SpilloverLimit room = lenders.computeIfAbsent(member.id(), _ -> new SpilloverLimit());
                 room.step(server(member), member.times(), together, elapsed);
@@ -133,22 +133,22 @@ public final class WeightController {
         return rate.mean();
     }
 
-    private WeightedServer server(PoolMember member) {
-        return servers.computeIfAbsent(member.id(), _ -> new WeightedServer());
+    private ServerWeightState server(ServerTrafficSample member) {
+        return servers.computeIfAbsent(member.id(), _ -> new ServerWeightState());
     }
 
     /** Returns true if the servers on other hosts get next to no visitors, and not because their weights were lowered. */
-    private boolean standBy(List<PoolMember> members) {
+    private boolean standBy(List<ServerTrafficSample> members) {
         return elsewhere.mean() < PREFERENCE_IN_FORCE
                 && members.stream()
                         .allMatch(member -> member.preferred() || server(member).isWhole());
     }
 
-    private void record(List<PoolMember> members, double elapsed) {
-        servers.keySet().retainAll(members.stream().map(PoolMember::id).collect(Collectors.toSet()));
+    private void record(List<ServerTrafficSample> members, double elapsed) {
+        servers.keySet().retainAll(members.stream().map(ServerTrafficSample::id).collect(Collectors.toSet()));
         elsewhere.fade(elapsed / RATE_MEMORY);
         PoolRequestTotals before = sum(members);
-        for (PoolMember member : members) {
+        for (ServerTrafficSample member : members) {
             double answered = (double) member.answered();
             elsewhere.add(member.preferred() ? 0 : answered, answered);
             server(member).times().add(member.times(), elapsed, before.time(), before.scatter());
@@ -156,7 +156,7 @@ public final class WeightController {
             server(member).queue().add(member, server(member).times().mean(), elapsed);
         }
         served.fade(elapsed / RATE_MEMORY);
-        served.add((double) members.stream().mapToLong(PoolMember::answered).sum(), elapsed);
+        served.add((double) members.stream().mapToLong(ServerTrafficSample::answered).sum(), elapsed);
         rate.fade(elapsed / RATE_MEMORY);
         rate.add(
                 members.stream()
@@ -165,13 +165,13 @@ public final class WeightController {
                 elapsed);
     }
 
-    private PoolRequestTotals sum(List<PoolMember> members) {
+    private PoolRequestTotals sum(List<ServerTrafficSample> members) {
         return members.stream()
                 .map(member -> PoolRequestTotals.of(server(member), true, 0, Double.MAX_VALUE))
                 .reduce(PoolRequestTotals.NONE, PoolRequestTotals::plus);
     }
 
-    private void steer(List<PoolMember> serving, Rules rules, double elapsed, double delay) {
+    private void steer(List<ServerTrafficSample> serving, Rules rules, double elapsed, double delay) {
         if (serving.size() < 2) {
             serving.forEach(member -> server(member).restore());
             return;
@@ -182,12 +182,12 @@ public final class WeightController {
         double trickle = Math.clamp(TRICKLE_RATE * all.shares() / rate(), MIN_TRICKLE, MAX_TRICKLE);
 
         // Servers that carry another's load have passing queues.
-        boolean tight = servers.values().stream().anyMatch(WeightedServer::isNeeded);
+        boolean tight = servers.values().stream().anyMatch(ServerWeightState::isNeeded);
         boolean shedding = all.whole() < serving.size();
-        WeightedServer.Step step = new WeightedServer.Step(
+        ServerWeightState.Step step = new ServerWeightState.Step(
                 rules, trickle, rate() / all.shares(), tight ? MAX_CAUTION : caution, shedding, elapsed, delay);
         for (int at = 0; at < serving.size(); at++) {
-            PoolMember member = serving.get(at);
+            ServerTrafficSample member = serving.get(at);
             if (server(member).steer(all.without(parts.get(at)), member.suspicion(), step)) {
                 caution = Math.min(2 * caution, MAX_CAUTION);
             }
@@ -195,20 +195,20 @@ public final class WeightController {
     }
 
     /** Returns what each server adds to the baseline of the others. */
-    private List<PoolRequestTotals> asPeers(List<PoolMember> serving, double elapsed) {
+    private List<PoolRequestTotals> asPeers(List<ServerTrafficSample> serving, double elapsed) {
         double fewest = serving.stream().mapToDouble(this::errorShare).min().orElseThrow();
-        Predicate<PoolMember> comparable =
+        Predicate<ServerTrafficSample> comparable =
                 CanaryOverloadGuard.among(serving).negate().and(member -> errorShare(member) <= fewest + MORE_ERRORS);
-        List<ServerLatency> whole = serving.stream()
+        List<ServerLatencyTracker> whole = serving.stream()
                 .filter(comparable)
                 .map(this::server)
-                .filter(WeightedServer::isWhole)
-                .map(WeightedServer::times)
-                .filter(ServerLatency::isKnown)
+                .filter(ServerWeightState::isWhole)
+                .map(ServerWeightState::times)
+                .filter(ServerLatencyTracker::isKnown)
                 .toList();
         double typical = typicalTime(whole);
         double normal = normalLatency.next(whole, typical, rate(), elapsed);
-        Predicate<PoolMember> timed = comparable.and(
+        Predicate<ServerTrafficSample> timed = comparable.and(
                 member -> TOO_FAST * server(member).times().steady() + PoolRequestTotals.UNFELT >= normal);
         return serving.stream()
                 .map(member -> PoolRequestTotals.of(server(member), timed.test(member), normal, UNTYPICAL * typical))
@@ -216,26 +216,26 @@ public final class WeightController {
     }
 
     /** Returns a time at the faster side of these servers, so that slow servers do not excuse each other. */
-    private static double typicalTime(List<ServerLatency> servers) {
+    private static double typicalTime(List<ServerLatencyTracker> servers) {
         double[] sorted =
-                servers.stream().mapToDouble(ServerLatency::asPeer).sorted().toArray();
+                servers.stream().mapToDouble(ServerLatencyTracker::asPeer).sorted().toArray();
         return sorted.length == 0 ? Double.POSITIVE_INFINITY : sorted[(int) (sorted.length * FASTER_SIDE)];
     }
 
-    private double errorShare(PoolMember member) {
+    private double errorShare(ServerTrafficSample member) {
         return server(member).times().rejected() + server(member).errors().rate();
     }
 
-    private LocalPreference.Load localLoad(List<PoolMember> locals, Rules rules) {
+    private SpilloverController.Load localLoad(List<ServerTrafficSample> locals, Rules rules) {
         double unloaded = servers.values().stream()
                 .mapToDouble(server -> server.times().usual())
                 .min()
                 .orElseThrow();
         boolean queue = locals.stream()
                 .allMatch(member -> member.busy() || (rules.slowFloor().isPresent() && queues(member, unloaded)));
-        return new LocalPreference.Load(
+        return new SpilloverController.Load(
                 queue ? Optional.of(evidence(locals)) : Optional.empty(),
-                locals.stream().allMatch(PoolMember::busy),
+                locals.stream().allMatch(ServerTrafficSample::busy),
                 sum(locals).time(),
                 unloaded,
                 rate(),
@@ -243,12 +243,12 @@ public final class WeightController {
     }
 
     /** By Little's law, rate times time is the number of open requests. A single one waits for no other. */
-    private boolean queues(PoolMember member, double unloaded) {
-        ServerLatency times = server(member).times();
+    private boolean queues(ServerTrafficSample member, double unloaded) {
+        ServerLatencyTracker times = server(member).times();
         return times.exceeds(unloaded) && rate() * times.mean() >= 2;
     }
 
-    private Optional<String> overload(List<PoolMember> members, double elapsed) {
+    private Optional<String> overload(List<ServerTrafficSample> members, double elapsed) {
         boolean full = !members.isEmpty()
                 && members.stream()
                         .allMatch(member -> member.busy()
@@ -260,17 +260,17 @@ public final class WeightController {
         return shares.overloaded().filter(_ -> overloadedFor > 0);
     }
 
-    private String evidence(List<PoolMember> queued) {
+    private String evidence(List<ServerTrafficSample> queued) {
         double time = sum(queued).time();
         double usual = queued.stream()
                 .mapToDouble(member -> server(member).times().usual())
                 .average()
                 .orElseThrow();
         if (time > 2 * usual) {
-            return "latency rose from " + WeightedServer.millis(usual) + " to " + WeightedServer.millis(time);
+            return "latency rose from " + ServerWeightState.millis(usual) + " to " + ServerWeightState.millis(time);
         }
-        return queued.stream().anyMatch(PoolMember::busy)
+        return queued.stream().anyMatch(ServerTrafficSample::busy)
                 ? "checks time out"
-                : "requests take " + WeightedServer.millis(time);
+                : "requests take " + ServerWeightState.millis(time);
     }
 }

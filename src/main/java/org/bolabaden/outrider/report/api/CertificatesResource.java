@@ -23,7 +23,7 @@ import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.api.json.CertificatesJson;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -40,10 +40,10 @@ import org.jspecify.annotations.Nullable;
 public class CertificatesResource {
     private static final int LONGEST_NAME = 253;
 
-    private final StageQueryFacade stages;
+    private final SidecarComponents stages;
     private final WriteAccess guard;
 
-    CertificatesResource(StageQueryFacade stages, WriteAccess guard) {
+    CertificatesResource(SidecarComponents stages, WriteAccess guard) {
         this.stages = stages;
         this.guard = guard;
     }

@@ -12,7 +12,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.frontdoor.ContainerProbeResult;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
@@ -21,7 +21,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Copies Resource")
 public class CopiesResource {
-    private final StageQueryFacade stages;
+    private final SidecarComponents stages;
     private final WriteAccess guard;
 
     /**
@@ -33,7 +33,7 @@ public class CopiesResource {
     @RegisterForReflection
     public record CopyTrial(String outcome, String text) {}
 
-    CopiesResource(StageQueryFacade stages, WriteAccess guard) {
+    CopiesResource(SidecarComponents stages, WriteAccess guard) {
         this.stages = stages;
         this.guard = guard;
     }

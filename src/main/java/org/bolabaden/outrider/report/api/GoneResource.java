@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
-import org.bolabaden.outrider.report.stages.OperatorActions;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.OperatorCommandExecutor;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
@@ -27,11 +27,11 @@ public class GoneResource {
     private static final int MAX_NAMED = 10;
     private static final int LONGEST_NAME = 253;
 
-    private final StageQueryFacade stages;
-    private final OperatorActions operator;
+    private final SidecarComponents stages;
+    private final OperatorCommandExecutor operator;
     private final WriteAccess guard;
 
-    GoneResource(StageQueryFacade stages, OperatorActions operator, WriteAccess guard) {
+    GoneResource(SidecarComponents stages, OperatorCommandExecutor operator, WriteAccess guard) {
         this.stages = stages;
         this.operator = operator;
         this.guard = guard;

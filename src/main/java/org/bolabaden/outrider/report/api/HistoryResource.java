@@ -24,7 +24,7 @@ import org.bolabaden.outrider.report.history.Incident;
 import org.bolabaden.outrider.report.history.LatencyWeightSeries;
 import org.bolabaden.outrider.report.history.ObservationReport;
 import org.bolabaden.outrider.report.history.Uptime;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -36,7 +36,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class HistoryResource {
     private static final int MAX = 1_000;
 
-    private final StageQueryFacade stages;
+    private final SidecarComponents stages;
 
     /** The uptimes of services and of nodes, by name. */
     @RegisterForReflection
@@ -50,7 +50,7 @@ public class HistoryResource {
     @RegisterForReflection
     public record ServerPoints(String backend, List<LatencyWeightSeries.SeriesPoint> points) {}
 
-    HistoryResource(StageQueryFacade stages) {
+    HistoryResource(SidecarComponents stages) {
         this.stages = stages;
     }
 

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.report.api.json.StatusJson;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
@@ -20,9 +20,9 @@ import org.eclipse.microprofile.health.Startup;
  */
 @ApplicationScoped
 class LivenessAndReadinessChecks {
-    private final StageQueryFacade stages;
+    private final SidecarComponents stages;
 
-    LivenessAndReadinessChecks(StageQueryFacade stages) {
+    LivenessAndReadinessChecks(SidecarComponents stages) {
         this.stages = stages;
     }
 

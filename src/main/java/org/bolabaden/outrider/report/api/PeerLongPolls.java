@@ -14,7 +14,7 @@ import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.PeerReportCollector;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.routing.reports.PendingLongPolls;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +38,7 @@ class PeerLongPolls {
     // Hashing a thousand routes for each poll would cost more than answering it.
     private final MemoizedResult<String> ownEnd = new MemoizedResult<>();
 
-    PeerLongPolls(Vertx vertx, StageQueryFacade stages) {
+    PeerLongPolls(Vertx vertx, SidecarComponents stages) {
         this.vertx = vertx;
         this.discovery = stages.discovery();
         this.waiting = discovery.waiters();

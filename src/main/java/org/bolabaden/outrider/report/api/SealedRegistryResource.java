@@ -16,7 +16,7 @@ import java.util.Objects;
 import org.bolabaden.outrider.fleet.peers.auth.EncryptedKeyExchange;
 import org.bolabaden.outrider.fleet.peers.auth.PeerHmacKey;
 import org.bolabaden.outrider.report.api.access.PeerAuthentication;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -25,10 +25,10 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Path(EncryptedKeyExchange.REGISTRY)
 @Tag(name = "Peers Resource")
 public class SealedRegistryResource {
-    private final StageQueryFacade stages;
+    private final SidecarComponents stages;
     private final PeerAuthentication authentication;
 
-    SealedRegistryResource(StageQueryFacade stages, PeerAuthentication authentication) {
+    SealedRegistryResource(SidecarComponents stages, PeerAuthentication authentication) {
         this.stages = stages;
         this.authentication = authentication;
     }

@@ -62,12 +62,12 @@ public final class CertificateChangeRecheck {
     }
 
     /** Has each backend checked again whose last check saw another certificate than its target shows now. */
-    void compareWith(Map<Target, PresentedChain> changed) {
+    void compareWith(Map<Target, PresentedCertificateChain> changed) {
         if (changed.isEmpty()) {
             return;
         }
         recheck(byEdge().values().stream().flatMap(List::stream).filter(backend -> {
-            PresentedChain shown = changed.get(target(backend));
+            PresentedCertificateChain shown = changed.get(target(backend));
             Optional<Instant> known = expiry(backend);
             return shown != null && known.isPresent() && !known.equals(shown.expiry());
         }));
@@ -78,7 +78,7 @@ public final class CertificateChangeRecheck {
      *
      * @param faultless the chain that the watcher has found without fault for a target, which saves the handshake
      */
-    void verifyInTurn(Function<Target, Optional<PresentedChain>> faultless) {
+    void verifyInTurn(Function<Target, Optional<PresentedCertificateChain>> faultless) {
         Map<Endpoint, List<Backend>> edges = byEdge();
         turns.keySet().retainAll(edges.keySet());
         edges.forEach((edge, backends) -> {
@@ -102,9 +102,9 @@ public final class CertificateChangeRecheck {
     }
 
     /** Verifies one backend's certificate. If it has changed, all backends with the old expiry date are checked again. */
-    private void verify(Backend backend, Optional<PresentedChain> faultless, List<Backend> atSameEdge) {
+    private void verify(Backend backend, Optional<PresentedCertificateChain> faultless, List<Backend> atSameEdge) {
         Optional<Instant> known = expiry(backend);
-        if (known.isEmpty() || known.equals(faultless.flatMap(PresentedChain::expiry))) {
+        if (known.isEmpty() || known.equals(faultless.flatMap(PresentedCertificateChain::expiry))) {
             return;
         }
         var _ = inputs.probe().apply(handshake(backend)).thenAccept(result -> {

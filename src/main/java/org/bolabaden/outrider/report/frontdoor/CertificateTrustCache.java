@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.time.Deadline;
 final class CertificateTrustCache {
     private static final Duration KEPT = Duration.ofMinutes(10);
 
-    private final Map<PresentedChain, Boolean> trusted = new HashMap<>();
+    private final Map<PresentedCertificateChain, Boolean> trusted = new HashMap<>();
     private List<Path> files = List.of();
     private List<FileChangeStamp> versions = List.of();
     private Deadline outdated = Deadline.after(KEPT);
@@ -35,7 +35,7 @@ final class CertificateTrustCache {
         return false;
     }
 
-    boolean isTrusted(PresentedChain chain) {
-        return trusted.computeIfAbsent(chain, _ -> HandshakeFaults.isTrusted(chain, files));
+    boolean isTrusted(PresentedCertificateChain chain) {
+        return trusted.computeIfAbsent(chain, _ -> PresentedCertificateValidator.isTrusted(chain, files));
     }
 }

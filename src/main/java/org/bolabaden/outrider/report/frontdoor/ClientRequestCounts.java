@@ -2,7 +2,7 @@ package org.bolabaden.outrider.report.frontdoor;
 
 import java.util.HashMap;
 import java.util.Map;
-import org.bolabaden.outrider.fleet.traefik.RouterStatusCounts;
+import org.bolabaden.outrider.fleet.traefik.RouterHttpStatusCounts;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 
@@ -20,7 +20,7 @@ record ClientRequestCounts(long served, long failed, long refused) {
     }
 
     /** Sums Traefik's results by the name of each router, and by the {@link #ofService} of each service. */
-    static Map<String, ClientRequestCounts> of(RouterStatusCounts results) {
+    static Map<String, ClientRequestCounts> of(RouterHttpStatusCounts results) {
         Map<String, ClientRequestCounts> all = new HashMap<>();
         results.byStatus()
                 .forEach((series, statuses) -> statuses.forEach((status, count) -> {
@@ -33,7 +33,7 @@ record ClientRequestCounts(long served, long failed, long refused) {
 
     private static ClientRequestCounts ofTraefik(int status, long count) {
         boolean failed =
-                status == 400 || (status >= RouterStatusCounts.ABANDONED && status != SiteProbeResult.NOT_IMPLEMENTED);
+                status == 400 || (status >= RouterHttpStatusCounts.ABANDONED && status != SiteProbeResult.NOT_IMPLEMENTED);
         return new ClientRequestCounts(
                 status / 100 == 2 ? count : 0, failed ? count : 0, status == 403 || status == 404 ? count : 0);
     }
@@ -47,7 +47,7 @@ record ClientRequestCounts(long served, long failed, long refused) {
         return proxy.equals(VerdictInput.HAPROXY)
                 ? new ClientRequestCounts(answer.followed().size() + 1L - failed, failed)
                 : ofTraefik(
-                        answer.kind() == SiteProbeResult.Kind.SILENT ? RouterStatusCounts.ABANDONED : answer.status(),
+                        answer.kind() == SiteProbeResult.Kind.SILENT ? RouterHttpStatusCounts.ABANDONED : answer.status(),
                         1);
     }
 

@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.BackendEntryPointReporter;
+import org.bolabaden.outrider.apply.haproxy.BackendBindsAndTrafficReader;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
 import org.bolabaden.outrider.config.registry.Service;
@@ -18,7 +18,7 @@ import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Finds the routes of services through HAProxy: by the settings where a built-in template makes them, and else by its files. Pure. */
-record HaproxyRouteFinder(NodeSettings settings, BackendEntryPointReporter.Reading haproxy) {
+record HaproxyRouteFinder(NodeSettings settings, BackendBindsAndTrafficReader.Reading haproxy) {
 
     /** Returns no route if HAProxy has no backend for the service. */
     Stream<ProxyRoute> of(ProbedService visited) {
@@ -96,16 +96,16 @@ record HaproxyRouteFinder(NodeSettings settings, BackendEntryPointReporter.Readi
         return service.port().stream()
                 .mapToObj(port -> settings.haproxy().tcpBind().beforePort().getFirst() + ":" + port)
                 .findFirst()
-                .map(bind -> SiteProbe.connection(ProxyAddresses.ofBind(bind)));
+                .map(bind -> SiteProbe.connection(ProxyListenAddresses.ofBind(bind)));
     }
 
     private Optional<SiteProbe> request(String host, String path) {
         if (host.isEmpty() || !settings.haproxy().proxies().isEmpty()) {
             return Optional.empty();
         }
-        Optional<Endpoint> secure = ProxyAddresses.ofHaproxy(settings);
+        Optional<Endpoint> secure = ProxyListenAddresses.ofHaproxy(settings);
         return Optional.of(SiteProbe.request(
-                secure.orElseGet(() -> ProxyAddresses.ofBind(settings.haproxy().httpBind())),
+                secure.orElseGet(() -> ProxyListenAddresses.ofBind(settings.haproxy().httpBind())),
                 secure.isPresent(),
                 host,
                 path));
@@ -117,7 +117,7 @@ record HaproxyRouteFinder(NodeSettings settings, BackendEntryPointReporter.Readi
         }
         int port = visited.service().port().orElse(0);
         return haproxy.leadingTo(backend).stream()
-                .max(Comparator.comparing((BackendEntryPointReporter.Bind bind) ->
+                .max(Comparator.comparing((BackendBindsAndTrafficReader.Bind bind) ->
                                 bind.address().port() == port)
                         .thenComparing(bind -> bind.tls() != host.isEmpty()))
                 .map(bind -> asking(

@@ -65,6 +65,6 @@ record ProbeFailureStreak(
                         result,
                         step,
                         visit + " " + answer.words(),
-                        real ? SiteProbeAdvice.ofFailure(way) : SiteProbeAdvice.toVerify(way, answer));
+                        real ? FailedProbeAdvice.ofFailure(way) : FailedProbeAdvice.toVerify(way, answer));
     }
 }

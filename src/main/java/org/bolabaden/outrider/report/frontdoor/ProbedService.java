@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.plan.ServerPlan;
@@ -80,8 +80,8 @@ record ProbedService(Service service, List<Backend> serving, String path, Option
     }
 
     /** Returns the application of a service in services.yaml. Its own check says what it is asked at rest. */
-    ApplicationProbeTargets written() {
-        return new ApplicationProbeTargets(
+    RouteUpstreamProbeTargets written() {
+        return new RouteUpstreamProbeTargets(
                 "",
                 service.backends().stream()
                         .filter(own -> own.local()
@@ -154,11 +154,11 @@ record ProbedService(Service service, List<Backend> serving, String path, Option
                 || service.route().filter(DiscoveredRoute::http2).isPresent();
         SiteProbe request = visit.following(hasWrittenPage() ? Optional.empty() : scope);
         Optional<SiteProbe> frontPage = service.route()
-                .filter(route -> !route.path().equals(path) && route.guard() == InterceptingMiddlewareKind.NONE)
+                .filter(route -> !route.path().equals(path) && route.guard() == AuthMiddlewarePresence.NONE)
                 .filter(route -> !Rule.readOrGuess(route.rule()).isExactPath(route.askedName(), route.path()))
                 .map(route -> visit.following(scope).at(route.path()));
         return way.asking(request)
-                .endingAt(new ApplicationProbeTargets("", List.of(), List.of(), frontPage))
+                .endingAt(new RouteUpstreamProbeTargets("", List.of(), List.of(), frontPage))
                 .servedBy(first)
                 .with(
                         ProxyRoute.Trait.UNSURE,

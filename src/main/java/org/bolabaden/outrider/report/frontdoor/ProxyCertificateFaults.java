@@ -16,7 +16,7 @@ final class ProxyCertificateFaults {
      *
      * @param missing the names that have lacked the fleet's certificate for long enough
      */
-    static List<CertificateFault> of(ServedCertificateComparison view, Set<String> missing) {
+    static List<CertificateFault> of(MissingOrExpiredCertificateCheck view, Set<String> missing) {
         Stream<CertificateFault> ending =
                 view.endingSoon().stream().map(certificate -> ending(certificate, view.now()));
         Stream<CertificateFault> ignored =

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.certificates.CertificateFault;
 import org.bolabaden.outrider.apply.certificates.CertificateFaultTracker;
 import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
-import org.bolabaden.outrider.apply.certificates.FleetCertificates;
+import org.bolabaden.outrider.apply.certificates.FleetCertificateRepository;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
@@ -39,7 +39,7 @@ public final class ProxyCertificateInventory {
     // The grace period before a DNS record is withdrawn. A new certificate reaches all proxies well within it.
     private static final Duration GRACE = Duration.ofSeconds(30);
 
-    private final FleetCertificates fleet;
+    private final FleetCertificateRepository fleet;
     private final InstantSource clock;
     private final CertificateFaultTracker faults;
     private final MemoizedResult<Map<String, String>> descriptions = new MemoizedResult<>();
@@ -57,14 +57,14 @@ public final class ProxyCertificateInventory {
      * The certificates that the proxy last presented, and the host names for which it has failed to present the fleet's
      * certificate for longer than the grace period.
      */
-    private record Found(ServedCertificateComparison view, Set<String> missing) {}
+    private record Found(MissingOrExpiredCertificateCheck view, Set<String> missing) {}
 
-    public ProxyCertificateInventory(FleetCertificates fleet, EventSink events, InstantSource clock) {
+    public ProxyCertificateInventory(FleetCertificateRepository fleet, EventSink events, InstantSource clock) {
         this.fleet = fleet;
         this.clock = clock;
         this.faults = new CertificateFaultTracker(events);
         this.found =
-                new Found(new ServedCertificateComparison(Map.of(), List.of(), List.of(), clock.instant()), Set.of());
+                new Found(new MissingOrExpiredCertificateCheck(Map.of(), List.of(), List.of(), clock.instant()), Set.of());
     }
 
     /** Follows the configuration in force. The fleet's certificates must have been configured with it already. */
@@ -116,8 +116,8 @@ public final class ProxyCertificateInventory {
         Map<String, TlsHandshakeResult> answers = new HashMap<>();
         targets.forEach(
                 target -> handshakes.of(target).ifPresent(result -> answers.put(target.host(), result.answer())));
-        ServedCertificateComparison view =
-                new ServedCertificateComparison(answers, held, offered(peers), clock.instant());
+        MissingOrExpiredCertificateCheck view =
+                new MissingOrExpiredCertificateCheck(answers, held, offered(peers), clock.instant());
         found = new Found(view, lasting(view.missing()));
         faults.set(ProxyCertificateFaults.of(view, found.missing()));
         doubtful = targets.stream().filter(target -> view.doubts(target.host())).toList();
@@ -192,7 +192,7 @@ public final class ProxyCertificateInventory {
 
     /**
      * Returns the certificate problems for {@code outrider status}. Expired certificates are left out, because
-     * {@link HandshakeFaults} reports them with the host names that they break.
+     * {@link PresentedCertificateValidator} reports them with the host names that they break.
      */
     List<Cause> causes(Instant now) {
         Set<String> expired = found.view().endingSoon().stream()

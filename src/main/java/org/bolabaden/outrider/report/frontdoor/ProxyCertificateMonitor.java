@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /**
  * The one watcher of the certificates that proxies show. A handshake with this node's proxy is made once, and its result
  * serves three purposes: the faults that visitors meet, the expiry dates and DNS records of {@link ProxyCertificateInventory},
- * and the health checks of {@link CertificateChangeRecheck}. Only the thread of {@link ProxyVerificationStage} may use it.
+ * and the health checks of {@link CertificateChangeRecheck}. Only the thread of {@link RouteAndCertificateCheckStage} may use it.
  */
 final class ProxyCertificateMonitor {
     private final TlsHandshakeProber handshakes;
@@ -98,7 +98,7 @@ final class ProxyCertificateMonitor {
         return now.isBefore(validFrom) || now.isAfter(validUntil);
     }
 
-    private void narrowValidity(PresentedChain faultless) {
+    private void narrowValidity(PresentedCertificateChain faultless) {
         X509Certificate leaf = faultless.chain().getFirst();
         validFrom = Collections.max(List.of(validFrom, leaf.getNotBefore().toInstant()));
         validUntil = Collections.min(List.of(validUntil, leaf.getNotAfter().toInstant()));
@@ -115,12 +115,12 @@ final class ProxyCertificateMonitor {
         for (HttpsName name : served) {
             Target target = name.target();
             Optional<TlsHandshakeProber.Result> result = handshakes.of(target);
-            Optional<PresentedChain> shown = result.flatMap(TlsHandshakeProber.Result::shown);
+            Optional<PresentedCertificateChain> shown = result.flatMap(TlsHandshakeProber.Result::shown);
             if (shown.isEmpty()) {
                 continue;
             }
             Optional<RequestPathStepFault> fault =
-                    HandshakeFaults.of(name.proxy(), target.host(), shown.get(), trust::isTrusted, now);
+                    PresentedCertificateValidator.of(name.proxy(), target.host(), shown.get(), trust::isTrusted, now);
             anyFault |= fault.isPresent();
             if (fault.isEmpty()) {
                 good.add(target);
@@ -135,7 +135,7 @@ final class ProxyCertificateMonitor {
         faultless = good;
     }
 
-    private Optional<PresentedChain> faultlessChain(Target target) {
+    private Optional<PresentedCertificateChain> faultlessChain(Target target) {
         return faultless.contains(target)
                 ? handshakes.of(target).flatMap(TlsHandshakeProber.Result::shown)
                 : Optional.empty();

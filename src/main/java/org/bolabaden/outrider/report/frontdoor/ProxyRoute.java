@@ -28,7 +28,7 @@ record ProxyRoute(
         List<?> version,
         List<String> counters,
         Optional<Backend> serving,
-        ApplicationProbeTargets application,
+        RouteUpstreamProbeTargets application,
         String router) {
 
     enum Trait {
@@ -60,7 +60,7 @@ record ProxyRoute(
                 List.of(),
                 List.of(),
                 Optional.empty(),
-                ApplicationProbeTargets.UNKNOWN,
+                RouteUpstreamProbeTargets.UNKNOWN,
                 "");
     }
 
@@ -121,7 +121,7 @@ record ProxyRoute(
                 router);
     }
 
-    ProxyRoute endingAt(ApplicationProbeTargets end) {
+    ProxyRoute endingAt(RouteUpstreamProbeTargets end) {
         return new ProxyRoute(proxy, known, visit, traits, version, counters, serving, end, router);
     }
 

@@ -48,12 +48,12 @@ record RouteHealthEvaluator(
             return errors.isPresent() || visitors.keepFailing(SOME, now) || shown.metByVisitors() ? asked.met() : asked;
         }
         if (visitors.areLost()) {
-            return SiteProbeAdvice.ofLostVisitors(way);
+            return FailedProbeAdvice.ofLostVisitors(way);
         }
         // Errors that are shown stay so while the probe's failure is being confirmed.
         boolean confirming = shown.result() == Result.ERRORS && asked.result() == Result.PENDING;
         return errors.filter(measured -> measured.answered() && (!requestFails || confirming))
-                .map(measured -> SiteProbeAdvice.ofErrors(way, measured))
+                .map(measured -> FailedProbeAdvice.ofErrors(way, measured))
                 .orElse(asked);
     }
 
@@ -144,7 +144,7 @@ record RouteHealthEvaluator(
                                 RequestPathStep.ROUTER,
                                 seen + ", but HAProxy's statistics show no request served by the service's backend,"
                                         + " so the response may have come from elsewhere",
-                                lost ? SiteProbeAdvice.ofFailure(way) : SiteProbeAdvice.toVerify(way, last.answer()));
+                                lost ? FailedProbeAdvice.ofFailure(way) : FailedProbeAdvice.toVerify(way, last.answer()));
     }
 
     private RouteHealthObservation withoutAnswer() {

@@ -19,9 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.BackendEntryPointReporter;
+import org.bolabaden.outrider.apply.haproxy.BackendBindsAndTrafficReader;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.traefik.RouterStatusCounts;
+import org.bolabaden.outrider.fleet.traefik.RouterHttpStatusCounts;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.outliers.SiteWideErrorRate;
@@ -55,7 +55,7 @@ public final class RouteMonitor {
     private final Runnable wake;
     // The routes whose proxy is silent or whose container is away, the oldest first.
     private final LinkedHashMap<String, RouteHealth> dormant = new LinkedHashMap<>();
-    private IdleProbeSchedule turns = new IdleProbeSchedule(List.of());
+    private PeriodicProbeSchedule turns = new PeriodicProbeSchedule(List.of());
     private @Nullable Set<String> inherited;
     private volatile Map<String, List<ContainerProbeResult.Question>> copies = Map.of();
     private Map<String, RouteHealth> records = Map.of();
@@ -76,7 +76,7 @@ public final class RouteMonitor {
      * @param peers is run when {@link #failedContainers} has changed, and must not block
      */
     public record Inputs(
-            Optional<BackendEntryPointReporter> haproxy,
+            Optional<BackendBindsAndTrafficReader> haproxy,
             TraefikMetricsExporter traefik,
             HealthCheckCounter counts,
             Supplier<Map<ServiceName, SiteWideErrorRate>> errors,
@@ -99,14 +99,14 @@ public final class RouteMonitor {
             Map<ServedHostName, RouterTable.Fate> fates,
             Map<String, Boolean> passed) {
         Instant now = Instant.EPOCH.plusNanos(System.nanoTime());
-        Optional<BackendEntryPointReporter.Reading> haproxy = inputs.haproxy().flatMap(BackendEntryPointReporter::read);
+        Optional<BackendBindsAndTrafficReader.Reading> haproxy = inputs.haproxy().flatMap(BackendBindsAndTrafficReader::read);
         List<Long> templates = update.running().settings().templates().stream()
                 .filter(template -> !template.isBuiltin())
                 .map(template -> new File(template.input()).lastModified())
                 .toList();
         List<ProxyRoute> ways = made.of(
                 List.of(update.plan().sequence(), traefik, fates, passed, haproxy, templates),
-                () -> ProxyRoutes.of(
+                () -> ProxyRouteFinder.of(
                         update,
                         traefik.map(
                                 config -> new TraefikRouteFinder(update.running(), config, fates, passed, templates)),
@@ -230,7 +230,7 @@ public final class RouteMonitor {
             dormant.pollFirstEntry();
         }
         records = next;
-        turns = new IdleProbeSchedule(next.values());
+        turns = new PeriodicProbeSchedule(next.values());
         return true;
     }
 
@@ -248,11 +248,11 @@ public final class RouteMonitor {
     }
 
     private boolean count(boolean newWays, Instant now) {
-        RouterStatusCounts results = inputs.traefik().results();
+        RouterHttpStatusCounts results = inputs.traefik().results();
         Map<String, ClientRequestCounts> traefik =
                 traefikCounts.of(List.of(results), () -> ClientRequestCounts.of(results));
         Map<String, RequestCounts> haproxy =
-                inputs.haproxy().map(BackendEntryPointReporter::requests).orElse(Map.of());
+                inputs.haproxy().map(BackendBindsAndTrafficReader::requests).orElse(Map.of());
         if (!newWays && traefik.equals(countedByTraefik) && haproxy.equals(countedByHaproxy)) {
             return false;
         }

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.fleet.traefik.model.ServiceTree;
+import org.bolabaden.outrider.fleet.traefik.model.NestedServiceServerFinder;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
@@ -33,7 +33,7 @@ record RouterMiddlewareChain(
                 passages.stream()
                         .flatMap(passage -> passage.services().stream())
                         .toList(),
-                new ServiceTree(traefik.http().services()).servers(router.service()));
+                new NestedServiceServerFinder(traefik.http().services()).servers(router.service()));
     }
 
     /** Returns the rule for the paths that stay with a router. The rules that take its own page too are below it. */
@@ -70,7 +70,7 @@ record RouterMiddlewareChain(
                 .with(Trait.SHIELDED, shielded)
                 .with(Trait.NEVER_ASKED, page.isEmpty())
                 .with(Trait.UNSURE, services.stream().anyMatch(TraefikService::h2c))
-                .endingAt(new ApplicationProbeTargets(
+                .endingAt(new RouteUpstreamProbeTargets(
                         servers.isEmpty() || (checked && !shielded) ? "" : router.service(),
                         containers,
                         logins(),
@@ -141,7 +141,7 @@ record RouterMiddlewareChain(
     private List<Endpoint> logins() {
         return middlewares.stream()
                 .filter(one -> one.type().equals("forwardauth"))
-                .flatMap(one -> ServiceTree.parse(one.settings().at("address").text()).stream())
+                .flatMap(one -> NestedServiceServerFinder.parse(one.settings().at("address").text()).stream())
                 .filter(RouterMiddlewareChain::isAskable)
                 .map(Endpoint::of)
                 .toList();

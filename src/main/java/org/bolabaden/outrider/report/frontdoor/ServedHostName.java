@@ -72,7 +72,7 @@ record ServedHostName(
                 .filter(name -> name.shown().equals(name.host()))
                 .map(ServedHostName::host)
                 .filter(host -> CertificateDomains.isName(host) && host.contains("."))
-                .filter(host -> kept.stream().noneMatch(record -> ServedCertificateComparison.leadsHere(record, host)))
+                .filter(host -> kept.stream().noneMatch(record -> MissingOrExpiredCertificateCheck.leadsHere(record, host)))
                 .collect(Collectors.toUnmodifiableSet());
     }
 

@@ -19,7 +19,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.bolabaden.outrider.report.frontdoor.SiteProbeResult.Kind;
-import org.bolabaden.outrider.support.http.ByteConnection;
+import org.bolabaden.outrider.support.http.BlockingConnection;
 import org.bolabaden.outrider.support.http.HttpExchange;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Version;
@@ -180,7 +180,7 @@ final class SiteProbeClient {
     }
 
     /** A connection with one deadline for all its reads. */
-    private record Timed(Socket socket, Deadline end) implements ByteConnection {
+    private record Timed(Socket socket, Deadline end) implements BlockingConnection {
         @Override
         public int read(byte[] into) throws IOException {
             if (end.hasPassed()) {

@@ -36,7 +36,7 @@ final class TlsHandshakeProber {
     private static final Duration LONGEST_ROUND = Duration.ofMillis(100);
     private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
-    private final Function<Target, Optional<PresentedChain>> proxy;
+    private final Function<Target, Optional<PresentedCertificateChain>> proxy;
     private final TraefikProbeRateLimiter budget;
     private final LongSupplier nanoTime;
     private final Map<Target, Result> results = new HashMap<>();
@@ -62,22 +62,22 @@ final class TlsHandshakeProber {
      * @param attempts the number of handshakes in a row with this answer
      */
     record Result(
-            Optional<PresentedChain> shown,
+            Optional<PresentedCertificateChain> shown,
             TlsHandshakeResult answer,
             long at,
             long since,
             boolean confirmed,
             int attempts) {
 
-        private static Result first(Optional<PresentedChain> shown, String host, long now) {
+        private static Result first(Optional<PresentedCertificateChain> shown, String host, long now) {
             return new Result(
                     shown, interpret(shown, host).orElseGet(TlsHandshakeResult.Silent::new), now, now, false, 1);
         }
 
-        private Result then(Optional<PresentedChain> next, String host, long now) {
+        private Result then(Optional<PresentedCertificateChain> next, String host, long now) {
             boolean same = next.equals(shown);
             // Traefik makes its default certificate anew at each change, which must not end a fault and begin it again.
-            boolean reissued = next.flatMap(PresentedChain::subject).equals(shown.flatMap(PresentedChain::subject));
+            boolean reissued = next.flatMap(PresentedCertificateChain::subject).equals(shown.flatMap(PresentedCertificateChain::subject));
             TlsHandshakeResult nextAnswer = interpret(next, host).orElse(answer);
             return new Result(
                     next,
@@ -88,7 +88,7 @@ final class TlsHandshakeProber {
                     nextAnswer.equals(answer) ? attempts + 1 : 1);
         }
 
-        private static Optional<TlsHandshakeResult> interpret(Optional<PresentedChain> shown, String host) {
+        private static Optional<TlsHandshakeResult> interpret(Optional<PresentedCertificateChain> shown, String host) {
             return shown.map(chain -> TlsHandshakeResult.of(chain, host));
         }
     }
@@ -99,7 +99,7 @@ final class TlsHandshakeProber {
      * @param proxy makes one handshake, and returns empty if the proxy is silent
      */
     TlsHandshakeProber(
-            Function<Target, Optional<PresentedChain>> proxy, TraefikProbeRateLimiter budget, LongSupplier nanoTime) {
+            Function<Target, Optional<PresentedCertificateChain>> proxy, TraefikProbeRateLimiter budget, LongSupplier nanoTime) {
         this.budget = budget;
         this.proxy = proxy;
         this.nanoTime = nanoTime;
@@ -176,14 +176,14 @@ final class TlsHandshakeProber {
      *
      * @return the chains that are new for their targets
      */
-    Map<Target, PresentedChain> run() {
+    Map<Target, PresentedCertificateChain> run() {
         long began = nanoTime.getAsLong();
         if (isSampleDue()) {
             lastSample = began;
             nextInTurn().ifPresent(urgent::add);
             waiting.addAll(overdue(began));
         }
-        Map<Target, PresentedChain> changed = new HashMap<>();
+        Map<Target, PresentedCertificateChain> changed = new HashMap<>();
         while (!(urgent.isEmpty() && waiting.isEmpty()) && mayAsk(began)) {
             Target next = (urgent.isEmpty() ? waiting : urgent).iterator().next();
             ask(next).ifPresent(chain -> changed.put(next, chain));
@@ -199,7 +199,7 @@ final class TlsHandshakeProber {
     }
 
     private Optional<Target> nextInTurn() {
-        Map<Optional<PresentedChain>, Long> lastSeen = new HashMap<>();
+        Map<Optional<PresentedCertificateChain>, Long> lastSeen = new HashMap<>();
         results.values().forEach(one -> lastSeen.merge(one.shown(), one.at(), Math::max));
         return results.entrySet().stream()
                 .min(Comparator.comparingLong((Map.Entry<Target, Result> one) ->
@@ -220,10 +220,10 @@ final class TlsHandshakeProber {
     }
 
     /** Makes one handshake, and returns the chain if it is new for the target. */
-    private Optional<PresentedChain> ask(Target target) {
+    private Optional<PresentedCertificateChain> ask(Target target) {
         urgent.remove(target);
         waiting.remove(target);
-        Optional<PresentedChain> shown = shared(proxy.apply(target));
+        Optional<PresentedCertificateChain> shown = shared(proxy.apply(target));
         long now = nanoTime.getAsLong();
         Result before = results.get(target);
         if (before == null) {
@@ -242,7 +242,7 @@ final class TlsHandshakeProber {
     }
 
     /** Returns the equal chain that another target has already, so that equal chains share one copy in memory. */
-    private Optional<PresentedChain> shared(Optional<PresentedChain> shown) {
+    private Optional<PresentedCertificateChain> shared(Optional<PresentedCertificateChain> shown) {
         return results.values().stream()
                 .map(Result::shown)
                 .filter(shown::equals)

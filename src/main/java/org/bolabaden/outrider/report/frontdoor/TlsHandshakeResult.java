@@ -16,7 +16,7 @@ sealed interface TlsHandshakeResult {
     record Silent() implements TlsHandshakeResult {}
 
     /** Interprets the chain that the proxy presented for a name. */
-    static TlsHandshakeResult of(PresentedChain shown, String name) {
+    static TlsHandshakeResult of(PresentedCertificateChain shown, String name) {
         return shown.chain().stream()
                 .limit(1)
                 .flatMap(leaf -> CertificateDomains.in(leaf).filter(names -> names.covers(name)).stream()

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.TlsHostNames;
-import org.bolabaden.outrider.config.registry.MachineAddresses;
+import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
@@ -46,7 +46,7 @@ record TlsProbeTarget(Endpoint address, Set<String> names) {
         Optional<DnsSettings.EdgeCheck> check = settings.dns()
                 .flatMap(dns -> dns.withdrawal().edge())
                 .filter(one -> one.url().map(URI::getScheme).equals(Optional.of("https")));
-        Optional<Endpoint> address = ProxyAddresses.ofHaproxy(settings)
+        Optional<Endpoint> address = ProxyListenAddresses.ofHaproxy(settings)
                 .or(() -> check.flatMap(DnsSettings.EdgeCheck::url).map(Endpoint::of))
                 .or(() -> traefik(settings, registry));
         return address.map(known -> new TlsProbeTarget(known, names(registry, check)))
@@ -92,7 +92,7 @@ record TlsProbeTarget(Endpoint address, Set<String> names) {
                         .findFirst()
                         .flatMap(Node::address))
                 .filter(address ->
-                        HostName.isAddress(address) && MachineAddresses.read().has(address))
+                        HostName.isAddress(address) && LocalInterfaceAddresses.read().has(address))
                 .orElse(LOOPBACK);
         return Optional.of(new Endpoint(host, edge.map(Endpoint::port).orElse(HTTPS)));
     }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.HealthCheckLabels;
-import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.names.RequestedHostOrPort;
@@ -133,7 +133,7 @@ final class TraefikRouteFinder {
 
     private Optional<SiteProbe> request(RouterTable.Entrance entrance, String host, String path) {
         return Optional.ofNullable(traefik.entryPoints().get(entrance.entryPoint()))
-                .flatMap(entryPoint -> ProxyAddresses.ofEntrance(running, entryPoint, entrance.tls()))
+                .flatMap(entryPoint -> ProxyListenAddresses.ofEntrance(running, entryPoint, entrance.tls()))
                 .map(address -> SiteProbe.request(address, entrance.tls(), host, path));
     }
 
@@ -148,7 +148,7 @@ final class TraefikRouteFinder {
         // Only the container's node knows whether a guard starts the container, and that node reports its own request.
         boolean guarded = visited.service()
                 .route()
-                .filter(route -> route.guard() != InterceptingMiddlewareKind.NONE)
+                .filter(route -> route.guard() != AuthMiddlewarePresence.NONE)
                 .isPresent();
         // A drained copy is off this route, but redeploy has it asked.
         List<SiteProbe> aside = own.map(

@@ -29,7 +29,7 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DurableDirectory;
-import org.bolabaden.outrider.support.files.MonitoredStateWriter;
+import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.json.JsonRecordCodec;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventJson;
@@ -55,7 +55,7 @@ public final class HistoryRecordingStage implements Stage {
     private final Supplier<Map<String, Traffic>> totals;
     private final InstantSource clock;
     private final PeriodicWorker worker;
-    private final MonitoredStateWriter disk;
+    private final FailureReportingStateWriter disk;
     private final RotatingJsonLog journal;
     private final EventHistory events;
     private final UptimeTracker uptimes;
@@ -112,7 +112,7 @@ public final class HistoryRecordingStage implements Stage {
         TrackedFault damage = new TrackedFault(log);
         Consumer<String> damaged =
                 why -> damage.begins(() -> Event.warn("state_unreadable").reason(why));
-        disk = new MonitoredStateWriter(log, "a restart would lose recent incidents and uptime");
+        disk = new FailureReportingStateWriter(log, "a restart would lose recent incidents and uptime");
         journal = new RotatingJsonLog(directory.resolve("incidents.jsonl"), INCIDENT_BYTES);
         events = new EventHistory(directory.resolve("events.jsonl"), log, new EventJson(node));
         observations = new DryRunHistory(directory, observer);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.report.verdict.RedeployAlertGrace;
+import org.bolabaden.outrider.report.verdict.RedeployAlertSuppression;
 import org.bolabaden.outrider.report.verdict.StartupAndMaintenanceDiagnostics;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -50,7 +50,7 @@ final class OpenIncidents {
      * Records the present causes, and returns the incidents that have ended. A cause whose condition is well is only a
      * note, and no incident. A cause for something that is merely not ready is none either.
      */
-    List<Incident> see(List<Cause> causes, RedeployAlertGrace grace, Instant now) {
+    List<Incident> see(List<Cause> causes, RedeployAlertSuppression grace, Instant now) {
         Map<String, Entry> gone = new LinkedHashMap<>(open);
         Set<String> looping = causes.stream()
                 .filter(cause -> cause.kind() == CauseKind.CRASH_LOOP)
@@ -74,7 +74,7 @@ final class OpenIncidents {
                                     false,
                                     before.counts()
                                             || !now.isBefore(before.noticed.plus(
-                                                    grace.covers(cause) ? RedeployAlertGrace.LONGEST : SHORTEST))));
+                                                    grace.covers(cause) ? RedeployAlertSuppression.LONGEST : SHORTEST))));
         }
         gone.values().removeIf(entry -> entry.earlier && now.isBefore(started.plus(SETTLING)));
         open.keySet().removeAll(gone.keySet());

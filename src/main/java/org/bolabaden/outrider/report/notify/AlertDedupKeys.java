@@ -32,10 +32,10 @@ record AlertDedupKeys(String node) {
 
     /** The problems that one message reports of one cause are one incident. */
     String ofIncident(FaultKey key, FaultNotificationState notice, Instant sent) {
-        return hash(node, sent.toString(), notice.alarm().map(Alarm::root).orElseGet(() -> of(key, notice)));
+        return hash(node, sent.toString(), notice.alarm().map(AlertInstance::root).orElseGet(() -> of(key, notice)));
     }
 
-    private String place(Alarm alarm) {
+    private String place(AlertInstance alarm) {
         Cause cause = alarm.cause();
         if (alarm.isOutage()
                 || !cause.about().equals(Cause.About.CONFIGURATION)

@@ -100,7 +100,7 @@ public final class AlertmanagerBody {
         alert.putObject("annotations")
                 .put(
                         "summary",
-                        line.alarm().map(Alarm::title).orElse(line.event().replace('_', ' ')))
+                        line.alarm().map(AlertInstance::title).orElse(line.event().replace('_', ' ')))
                 .put("description", line.reason());
     }
 }

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.report.verdict.RedeployAlertGrace;
+import org.bolabaden.outrider.report.verdict.RedeployAlertSuppression;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
  * Keeps from a receiver the events that open a problem, until that has outlasted the {@link AlertDelay}. One that ends sooner leaves no
- * trace. Without a delay only the events of containers wait: for the {@link RedeployAlertGrace}, or else as long as an alarm does. Not thread-safe.
+ * trace. Without a delay only the events of containers wait: for the {@link RedeployAlertSuppression}, or else as long as an alarm does. Not thread-safe.
  */
 final class EventDebouncer {
     private static final Set<String> OF_AN_UPDATE = Set.of(
@@ -26,10 +26,10 @@ final class EventDebouncer {
             "route_contested");
 
     private final Map<FaultKey, FaultNotificationState> waiting = new LinkedHashMap<>();
-    private RedeployAlertGrace grace = RedeployAlertGrace.NONE;
+    private RedeployAlertSuppression grace = RedeployAlertSuppression.NONE;
 
     /** Returns true if the event, which opens a problem, has to wait. */
-    boolean holds(Event event, ReceiverRules rules, Instant at) {
+    boolean holds(Event event, ReceiverEventFilter rules, Instant at) {
         boolean ofUpdate = rules.selection().events().isEmpty()
                 && OF_AN_UPDATE.contains(event.name())
                 && (isUpdating(event)
@@ -62,7 +62,7 @@ final class EventDebouncer {
     }
 
     /** Takes the present verdict's grace, and returns the problems that have lasted long enough. */
-    List<FaultNotificationState> lasting(RedeployAlertGrace present, AlertDelay delay, Instant now) {
+    List<FaultNotificationState> lasting(RedeployAlertSuppression present, AlertDelay delay, Instant now) {
         grace = present;
         List<FaultNotificationState> due = waiting.values().stream()
                 .filter(notice ->
@@ -76,7 +76,7 @@ final class EventDebouncer {
         if (delay.isSet()) {
             return notice.since().plus(delay.untilAlert());
         }
-        return notice.since().plus(isUpdating(notice.event()) ? RedeployAlertGrace.LONGEST : Alarm.PATIENCE);
+        return notice.since().plus(isUpdating(notice.event()) ? RedeployAlertSuppression.LONGEST : AlertInstance.PATIENCE);
     }
 
     private boolean isUpdating(Event event) {

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.report.notify;
 
 import java.util.Optional;
-import org.bolabaden.outrider.support.observe.AlarmType;
+import org.bolabaden.outrider.support.observe.AlertType;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
@@ -18,11 +18,11 @@ record FaultKey(String kind, Optional<String> service, Optional<String> backend)
 
     /** Returns the key of the service's outage. */
     static FaultKey ofOutage(Optional<String> service) {
-        return new FaultKey(AlarmType.SITE_DOWN.word(), service, service);
+        return new FaultKey(AlertType.SITE_DOWN.word(), service, service);
     }
 
     static FaultKey ofNodeOutage(String node) {
-        return new FaultKey(AlarmType.NODE_DOWN.word(), Optional.empty(), Optional.of(node));
+        return new FaultKey(AlertType.NODE_DOWN.word(), Optional.empty(), Optional.of(node));
     }
 
     static AlertTransition role(Event event) {

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.observe.Event;
  * @param alarm the part of the verdict that it is; empty if events begin and end it
  */
 record FaultNotificationState(
-        Event event, Instant since, Optional<Instant> told, Optional<End> end, boolean worse, Optional<Alarm> alarm) {
+        Event event, Instant since, Optional<Instant> told, Optional<End> end, boolean worse, Optional<AlertInstance> alarm) {
     /** How a fault ended. */
     record End(Instant at, Optional<String> reason, boolean forgotten) {}
 
@@ -25,7 +25,7 @@ record FaultNotificationState(
     }
 
     /** Returns the fault as that part of the verdict. */
-    FaultNotificationState of(Alarm latest) {
+    FaultNotificationState of(AlertInstance latest) {
         return new FaultNotificationState(event, since, told, end, worse, Optional.of(latest));
     }
 

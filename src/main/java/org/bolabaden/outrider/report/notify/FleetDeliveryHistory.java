@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
 import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport.Delivered;
 import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport.Phase;
-import org.bolabaden.outrider.report.verdict.RedeployAlertGrace;
-import org.bolabaden.outrider.support.observe.AlarmType;
+import org.bolabaden.outrider.report.verdict.RedeployAlertSuppression;
+import org.bolabaden.outrider.support.observe.AlertType;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
@@ -37,7 +37,7 @@ final class FleetDeliveryHistory {
     // The nodes see one event within this time. Later it is another one.
     private static final Duration SAME_EVENT = Duration.ofSeconds(30);
     // The containers of a host that is back need a while to start.
-    private static final Duration FOR_THE_REST = RedeployAlertGrace.LONGEST;
+    private static final Duration FOR_THE_REST = RedeployAlertSuppression.LONGEST;
 
     private final AlertDedupKeys names;
     private final Map<FaultKey, Delivered> known = new LinkedHashMap<>();
@@ -115,7 +115,7 @@ final class FleetDeliveryHistory {
 
     /** Returns true if a peer has delivered this one-off event. An unclean stop is known if a peer has reported this node as down. */
     boolean hasNews(FaultKey key, FaultNotificationState notice) {
-        return key.kind().equals(AlarmType.UNCLEAN_STOP.word())
+        return key.kind().equals(AlertType.UNCLEAN_STOP.word())
                 ? uncleared(names.ofOwnOutage()).findAny().isPresent()
                 : heard.containsKey(names.ofNews(key, notice));
     }

@@ -28,7 +28,7 @@ public record Message(
         boolean test) {
     private static final Comparator<MessageLine> ORDER = Comparator.comparing(MessageLine::kind)
             .thenComparing(MessageLine::level, Comparator.reverseOrder())
-            .thenComparingInt(item -> item.alarm().map(Alarm::rank).orElse(Integer.MAX_VALUE))
+            .thenComparingInt(item -> item.alarm().map(AlertInstance::rank).orElse(Integer.MAX_VALUE))
             .thenComparing(MessageLine::since)
             .thenComparing(item -> item.service().orElse(""))
             .thenComparing(item -> item.backend().orElse(""));

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.report.notify;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.bolabaden.outrider.support.observe.AlarmType;
+import org.bolabaden.outrider.support.observe.AlertType;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
@@ -28,7 +28,7 @@ public record MessageLine(
         Instant since,
         Optional<Duration> lasted,
         int times,
-        Optional<Alarm> alarm) {
+        Optional<AlertInstance> alarm) {
 
     /** Creates the line for an event. */
     public MessageLine(
@@ -44,7 +44,7 @@ public record MessageLine(
         this(kind, level, event, service, backend, reason, since, lasted, times, Optional.empty());
     }
 
-    boolean is(AlarmType type) {
+    boolean is(AlertType type) {
         return alarm.filter(one -> one.type() == type).isPresent();
     }
 

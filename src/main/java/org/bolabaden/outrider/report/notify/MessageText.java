@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.support.observe.AlarmType;
+import org.bolabaden.outrider.support.observe.AlertType;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.NameListFormatter;
 import org.bolabaden.outrider.support.observe.PrintableText;
@@ -40,14 +40,14 @@ final class MessageText {
     /** Names the root cause and then the sites that are down or back; empty if the items, which are of one kind, have no outage. */
     private static Optional<String> outages(List<MessageLine> items) {
         return Stream.of(
-                        items.stream().filter(item -> item.is(AlarmType.NODE_DOWN)),
+                        items.stream().filter(item -> item.is(AlertType.NODE_DOWN)),
                         items.stream()
                                 .filter(item -> Message.isTrouble(item.kind())
                                         && item.alarm()
-                                                .filter(Alarm::isRootFault)
+                                                .filter(AlertInstance::isRootFault)
                                                 .isPresent())
                                 .limit(1),
-                        items.stream().filter(item -> item.is(AlarmType.SITE_DOWN)))
+                        items.stream().filter(item -> item.is(AlertType.SITE_DOWN)))
                 .map(Stream::toList)
                 .filter(alike -> !alike.isEmpty())
                 .map(MessageText::sentence)
@@ -73,7 +73,7 @@ final class MessageText {
         if (first.alarm().isEmpty()) {
             return subject(first) + summary(first);
         }
-        Alarm alarm = first.alarm().get();
+        AlertInstance alarm = first.alarm().get();
         List<String> names = alike.stream()
                 .flatMap(item -> item.alarm().stream())
                 .map(one -> oneLine(one.subject()))
@@ -101,8 +101,8 @@ final class MessageText {
     /** Returns the items that get a line. An event gets none if it is a detail of what the verdict says about its service or backend. */
     static List<MessageLine> shown(Message message) {
         Set<Concern> said = message.items().stream()
-                .filter(item -> item.is(AlarmType.SITE_DOWN)
-                        || (item.is(AlarmType.FAULT) && item.backend().isPresent()))
+                .filter(item -> item.is(AlertType.SITE_DOWN)
+                        || (item.is(AlertType.FAULT) && item.backend().isPresent()))
                 .map(item -> new Concern(item.kind(), item.service(), item.backend()))
                 .collect(Collectors.toSet());
         return message.items().stream()
@@ -151,7 +151,7 @@ final class MessageText {
         String remedy = item.alarm()
                 .filter(alarm -> Message.isTrouble(item.kind())
                         && alarm.service().equals(alarm.cause().about().service()))
-                .map(Alarm::remedy)
+                .map(AlertInstance::remedy)
                 .orElse("");
         return symbol(item) + " " + sentence(List.of(item)) + reason(item) + (remedy.isEmpty() ? "" : " → " + remedy);
     }

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.observe.AlarmType;
+import org.bolabaden.outrider.support.observe.AlertType;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
@@ -43,21 +43,21 @@ public final class NotificationTracker {
     private static final int MAX_PROBLEMS = 10_000;
     // What a node logs of itself while its owner reboots it.
     private static final Set<String> OF_A_REBOOT =
-            Set.of("traefik_down", "haproxy_down", "isolated", AlarmType.UNCLEAN_STOP.word());
+            Set.of("traefik_down", "haproxy_down", "isolated", AlertType.UNCLEAN_STOP.word());
 
     private final String node;
     private final Map<FaultKey, FaultNotificationState> notices = new LinkedHashMap<>();
-    private final UnsentPastEvents past = new UnsentPastEvents();
-    private final AlarmDebouncer waiting = new AlarmDebouncer();
+    private final PendingOneOffNotifications past = new PendingOneOffNotifications();
+    private final AlertDebouncer waiting = new AlertDebouncer();
     private final EventDebouncer waitingEvents = new EventDebouncer();
     private FleetDeliveryHistory deliveries;
     private Set<FaultKey> unfinished = Set.of();
-    private ReceiverRules rules;
+    private ReceiverEventFilter rules;
     private MessageRateLimit allowance;
     private Optional<Instant> waitingSince = Optional.empty();
 
     /** Creates the tracker for a receiver that has been told nothing yet. */
-    public NotificationTracker(String node, ReceiverRules rules, Instant now) {
+    public NotificationTracker(String node, ReceiverEventFilter rules, Instant now) {
         this.node = node;
         this.rules = rules;
         this.deliveries = new FleetDeliveryHistory(node);
@@ -65,7 +65,7 @@ public final class NotificationTracker {
     }
 
     /** Applies changed rules for the receiver. What it has been told is still remembered. */
-    public void follow(ReceiverRules changed) {
+    public void follow(ReceiverEventFilter changed) {
         rules = changed;
     }
 
@@ -97,9 +97,9 @@ public final class NotificationTracker {
      *
      * @return when to do so again even if the verdict has not changed
      */
-    public Optional<Instant> judged(ActiveAlarms verdict, Instant now) {
+    public Optional<Instant> judged(FiringAlerts verdict, Instant now) {
         AlertDelay delay = rules.delay();
-        ActiveAlarms alarms = delay.isSet() ? verdict.withUpdates() : verdict;
+        FiringAlerts alarms = delay.isSet() ? verdict.withUpdates() : verdict;
         waiting.lasting(alarms, alarm -> !rules.isOwnFailure(alarm) && !isKnownSymptom(alarm), delay, now)
                 .forEach(seen -> raise(seen, now));
         waitingEvents.lasting(alarms.grace(), delay, now).stream()
@@ -123,7 +123,7 @@ public final class NotificationTracker {
                 .min(Instant::compareTo);
     }
 
-    private void followEnds(ActiveAlarms alarms, Instant now) {
+    private void followEnds(FiringAlerts alarms, Instant now) {
         Map<FaultKey, FaultNotificationState.End> shown = new HashMap<>();
         notices.forEach((key, notice) -> notice.alarm()
                 .filter(_ -> !alarms.raised().containsKey(key))
@@ -145,7 +145,7 @@ public final class NotificationTracker {
     }
 
     /** The message that this node's proxy is down has said that its visitors get nothing. */
-    private boolean isKnownSymptom(Alarm alarm) {
+    private boolean isKnownSymptom(AlertInstance alarm) {
         return rules.skipsSymptoms() && alarm.isSiteBehindProxyOf(node) && wasTold(FaultKey.ofNodeOutage(node));
     }
 
@@ -207,8 +207,8 @@ public final class NotificationTracker {
                 now);
     }
 
-    private void raise(DebouncedAlarm seen, Instant now) {
-        Alarm alarm = seen.alarm();
+    private void raise(DebouncedAlert seen, Instant now) {
+        AlertInstance alarm = seen.alarm();
         FaultNotificationState known = notices.get(alarm.key());
         Event event = alarm.asEvent();
         if (known != null) {
@@ -223,7 +223,7 @@ public final class NotificationTracker {
         }
     }
 
-    private void ends(Alarm alarm, FaultNotificationState notice, Optional<FaultNotificationState.End> end) {
+    private void ends(AlertInstance alarm, FaultNotificationState notice, Optional<FaultNotificationState.End> end) {
         if (notice.told().isEmpty()) {
             notices.remove(alarm.key());
             end.filter(how -> alarm.isOutage() && !how.forgotten())

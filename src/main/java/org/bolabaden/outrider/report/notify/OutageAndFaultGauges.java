@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.report.verdict.LatestVerdict;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.observe.AlarmType;
+import org.bolabaden.outrider.support.observe.AlertType;
 import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
 
 /** The verdict as gauges, with the levels that messages have. Nothing has a series while all is well. */
@@ -25,9 +25,9 @@ public final class OutageAndFaultGauges {
     }
 
     private static Map<Tags, Integer> down(Verdict verdict) {
-        ActiveAlarms alarms = new ActiveAlarms(verdict, _ -> false);
+        FiringAlerts alarms = new FiringAlerts(verdict, _ -> false);
         return alarms.raised().values().stream()
-                .filter(alarm -> alarm.type() == AlarmType.SITE_DOWN)
+                .filter(alarm -> alarm.type() == AlertType.SITE_DOWN)
                 .collect(Collectors.toMap(alarm -> Tags.of("service", alarm.subject()), _ -> 1));
     }
 
@@ -39,7 +39,7 @@ public final class OutageAndFaultGauges {
 
     private static Tags labels(Cause cause) {
         return Tags.of("kind", cause.kind().word())
-                .and("level", Alarm.level(cause).word())
+                .and("level", AlertInstance.level(cause).word())
                 .and("service", cause.about().service().orElse(""))
                 .and("node", cause.about().node().orElse(""));
     }

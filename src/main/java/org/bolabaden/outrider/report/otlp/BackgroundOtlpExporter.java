@@ -162,13 +162,13 @@ public final class BackgroundOtlpExporter implements AutoCloseable {
                         .setInterval(interval)
                         .build())
                 .registerMetricProducer(of -> collect(
-                        new SharedMetricMetadata(
+                        new MetricBatchMetadata(
                                 of, InstrumentationScopeInfo.create(SCOPE), began, nanos(clock.instant())),
                         series))
                 .build();
     }
 
-    private static List<MetricData> collect(SharedMetricMetadata frame, Series series) {
+    private static List<MetricData> collect(MetricBatchMetadata frame, Series series) {
         List<MetricData> all = new ArrayList<>(new MeterToOtlpConverter(series.meters()).all(frame));
         OtlpMetricsCollector families = new OtlpMetricsCollector(frame);
         series.sources().get().forEach(source -> source.write(families));

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.observe.MetricsWriter.MetricType;
 record MeterToOtlpConverter(CollectorRegistry registry) {
     private static final String BOUND = "le";
 
-    List<MetricData> all(SharedMetricMetadata frame) {
+    List<MetricData> all(MetricBatchMetadata frame) {
         OtlpMetricsCollector plain = new OtlpMetricsCollector(frame);
         List<MetricData> all = new ArrayList<>();
         for (MetricFamilySamples family : Collections.list(registry.metricFamilySamples())) {
@@ -72,7 +72,7 @@ record MeterToOtlpConverter(CollectorRegistry registry) {
             }
         }
 
-        HistogramPointData point(SharedMetricMetadata frame, Attributes labels) {
+        HistogramPointData point(MetricBatchMetadata frame, Attributes labels) {
             return HistogramPointData.create(
                     frame.began(), frame.now(), labels, sum, false, 0, false, 0, bounds, counts);
         }
@@ -83,7 +83,7 @@ record MeterToOtlpConverter(CollectorRegistry registry) {
         }
     }
 
-    private static MetricData histogram(SharedMetricMetadata frame, MetricFamilySamples family) {
+    private static MetricData histogram(MetricBatchMetadata frame, MetricFamilySamples family) {
         Map<Attributes, Series> series = new LinkedHashMap<>();
         for (Sample sample : family.samples) {
             series.computeIfAbsent(labels(sample), labels -> new Series()).add(family, sample);

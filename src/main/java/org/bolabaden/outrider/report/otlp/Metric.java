@@ -23,7 +23,7 @@ record Metric(
         implements MetricData {
     private static final String COUNTED = "_total";
 
-    static Metric of(SharedMetricMetadata frame, String family, String help, MetricDataType type, Data<?> data) {
+    static Metric of(MetricBatchMetadata frame, String family, String help, MetricDataType type, Data<?> data) {
         String name = family.endsWith(COUNTED) ? family.substring(0, family.length() - COUNTED.length()) : family;
         String unit = name.contains("_seconds") ? "s" : "";
         return new Metric(frame.resource(), frame.scope(), name, help, unit, type, data);

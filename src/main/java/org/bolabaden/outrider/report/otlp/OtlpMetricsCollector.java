@@ -16,13 +16,13 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.support.observe.LabelSet;
+import org.bolabaden.outrider.support.observe.PrometheusLabelSet;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.MetricsWriter.MetricType;
 
 /** Collects the metric families that a source writes, as OTLP data. */
 final class OtlpMetricsCollector implements MetricsWriter {
-    private final SharedMetricMetadata frame;
+    private final MetricBatchMetadata frame;
     private final List<MetricData> done = new ArrayList<>();
     private final Map<String, List<DoublePointData>> points = new LinkedHashMap<>();
     private String name = "";
@@ -31,7 +31,7 @@ final class OtlpMetricsCollector implements MetricsWriter {
     private MetricType type = MetricType.GAUGE;
     private AttributesBuilder labels = Attributes.builder();
 
-    OtlpMetricsCollector(SharedMetricMetadata frame) {
+    OtlpMetricsCollector(MetricBatchMetadata frame) {
         this.frame = frame;
     }
 
@@ -62,7 +62,7 @@ final class OtlpMetricsCollector implements MetricsWriter {
     }
 
     @Override
-    public MetricsWriter labels(LabelSet shared) {
+    public MetricsWriter labels(PrometheusLabelSet shared) {
         shared.forEach(this::label);
         return this;
     }

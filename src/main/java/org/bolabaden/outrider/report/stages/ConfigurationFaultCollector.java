@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.load.warnings.PortConflictWarning;
 import org.bolabaden.outrider.config.registry.running.SuspiciousRegistryChange;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
-import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
+import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
 import org.bolabaden.outrider.report.verdict.StartupAndMaintenanceDiagnostics;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -30,7 +30,7 @@ final class ConfigurationFaultCollector {
         this.now = now;
     }
 
-    static List<Cause> of(StageQueryFacade stages, Instant now) {
+    static List<Cause> of(SidecarComponents stages, Instant now) {
         ConfigurationFaultCollector found = new ConfigurationFaultCollector(now);
         Optional<SuspiciousRegistryChange> held = stages.registry().heldChange();
         if (held.isPresent()) {
@@ -154,8 +154,8 @@ final class ConfigurationFaultCollector {
         add(
                 CauseKind.HOP,
                 discovery.hops().stream()
-                        .filter(NodeHop::broken)
-                        .map(NodeHop::reason)
+                        .filter(HopToPeerEntryPoint::broken)
+                        .map(HopToPeerEntryPoint::reason)
                         .findFirst(),
                 discovery.unserved().isEmpty()
                         ? "other nodes' containers do not see the client's address"

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.HostResolver;
 
 /** Says what the user has to do in DNS about a node that serves no visitors. It is silent about records that go by themselves. */
-record DeadNodeDnsAdvice(StageQueryFacade stages, NodeName self) {
+record DeadNodeDnsAdvice(SidecarComponents stages, NodeName self) {
     /** Returns the remedy for that node, or an empty text. */
     String of(NodeName node) {
         Peers fleet = stages.peers().fleet();

@@ -20,17 +20,17 @@ final class LocalContainerFaults {
 
     private LocalContainerFaults() {}
 
-    static List<SiteRequestPathFault> of(StageQueryFacade stages) {
+    static List<SiteRequestPathFault> of(SidecarComponents stages) {
         return Stream.of(
                         NodeStateCollector.usesFinders() ? found(stages) : Stream.<SiteRequestPathFault>empty(),
                         unhealthy(stages),
                         stages.frontDoor().failedContainers().stream()
-                                .map(new AuthServerAddressAdvice(stages.discovery())::addedTo))
+                                .map(new ForwardAuthAddressAdvice(stages.discovery())::addedTo))
                 .flatMap(Function.identity())
                 .toList();
     }
 
-    private static Stream<SiteRequestPathFault> found(StageQueryFacade stages) {
+    private static Stream<SiteRequestPathFault> found(SidecarComponents stages) {
         return Stream.of(
                         stages.discovery().view().labelFaults().stream(),
                         stages.containers().faults().stream(),
@@ -40,7 +40,7 @@ final class LocalContainerFaults {
     }
 
     /** Traefik drops an unhealthy container by itself. One with a label of Outrider's own stays in use while its port is open. */
-    private static Stream<SiteRequestPathFault> unhealthy(StageQueryFacade stages) {
+    private static Stream<SiteRequestPathFault> unhealthy(SidecarComponents stages) {
         return stages.discovery().view().containers().stream()
                 .filter(container ->
                         container.health() == Container.Health.UNHEALTHY && container.hasLabelBelow("outrider."))

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.verdict.CheckFailureClassifier;
 import org.bolabaden.outrider.report.verdict.DiagnosticFindings;
-import org.bolabaden.outrider.report.verdict.InfrastructureCheckFailure;
+import org.bolabaden.outrider.report.verdict.NonBackendCheckFailure;
 import org.bolabaden.outrider.report.verdict.LocalProxyObservations;
 import org.bolabaden.outrider.report.verdict.NodeState;
 import org.bolabaden.outrider.report.verdict.StartingContainerNotices;
@@ -37,7 +37,7 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 /** Copies what the stages know into one {@link NodeState}. It judges nothing, and asks no proxy and no peer. */
 final class NodeStateCollector {
 
-    private final StageQueryFacade stages;
+    private final SidecarComponents stages;
     private final Instant now = Instant.now();
     private final Plan plan;
     private final Map<BackendId, BackendHealth> health;
@@ -45,7 +45,7 @@ final class NodeStateCollector {
     private final EventSilences planned;
     private final NodeName self;
 
-    NodeStateCollector(StageQueryFacade stages) {
+    NodeStateCollector(SidecarComponents stages) {
         this.stages = stages;
         plan = stages.plan();
         health = stages.health().snapshot();
@@ -72,7 +72,7 @@ final class NodeStateCollector {
         RequestPathFaultCollector names = new RequestPathFaultCollector(stages, plan, health, planned);
         LocalProxyObservations edge = new LocalProxyObservations(
                 stages.frontDoor().ways().stream()
-                        .map(new AuthServerAddressAdvice(stages.discovery())::addedTo)
+                        .map(new ForwardAuthAddressAdvice(stages.discovery())::addedTo)
                         .toList(),
                 names.seen(),
                 names.failedAtOwners(),
@@ -126,8 +126,8 @@ final class NodeStateCollector {
         return since;
     }
 
-    private Map<BackendId, InfrastructureCheckFailure> checkFaults() {
-        Map<BackendId, InfrastructureCheckFailure> faults = new HashMap<>();
+    private Map<BackendId, NonBackendCheckFailure> checkFaults() {
+        Map<BackendId, NonBackendCheckFailure> faults = new HashMap<>();
         for (Backend backend : stages.services().backends()) {
             Optional.ofNullable(health.get(backend.id()))
                     .flatMap(known -> known.verdict().evidence().lastFailure())

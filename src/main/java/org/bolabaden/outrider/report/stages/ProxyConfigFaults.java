@@ -18,7 +18,7 @@ final class ProxyConfigFaults {
     private ProxyConfigFaults() {}
 
     /** Returns the cause of an output, as an outage of the services that no proxy knows without it. */
-    static Optional<Cause> of(OutputStatus output, StageQueryFacade stages) {
+    static Optional<Cause> of(OutputStatus output, SidecarComponents stages) {
         return of(output).map(cause -> {
             List<String> missing = stages.unrendered()
                     .of(

@@ -34,7 +34,7 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
     /** The container's own node may need this time to notice a failure too. */
     private static final Duration HEAD_START = Duration.ofSeconds(3);
 
-    static PublishedPortFaults of(StageQueryFacade stages, Supplier<Map<BackendId, BackendHealth>> health) {
+    static PublishedPortFaults of(SidecarComponents stages, Supplier<Map<BackendId, BackendHealth>> health) {
         List<Backend> backends = stages.discovery().view().labelledServices().stream()
                 .sorted()
                 .flatMap(name -> stages.services().service(new ServiceName(name)).stream())

@@ -28,7 +28,7 @@ import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.verdict.CheckFailureClassifier;
-import org.bolabaden.outrider.report.verdict.InfrastructureCheckFailure;
+import org.bolabaden.outrider.report.verdict.NonBackendCheckFailure;
 import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
 import org.bolabaden.outrider.report.verdict.ServiceHostNameIndex;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 /** Collects the steps that fail on the way to the wanted names, from this node's stages and from its peers' reports. It asks nothing. */
 final class RequestPathFaultCollector {
 
-    private final StageQueryFacade stages;
+    private final SidecarComponents stages;
     private final Plan plan;
     private final Map<BackendId, BackendHealth> health;
     private final EventSilences planned;
@@ -49,7 +49,7 @@ final class RequestPathFaultCollector {
     private @Nullable Map<String, List<Service>> servicesByHost;
 
     RequestPathFaultCollector(
-            StageQueryFacade stages, Plan plan, Map<BackendId, BackendHealth> health, EventSilences planned) {
+            SidecarComponents stages, Plan plan, Map<BackendId, BackendHealth> health, EventSilences planned) {
         this.stages = stages;
         this.plan = plan;
         this.health = health;
@@ -152,7 +152,7 @@ final class RequestPathFaultCollector {
                 && verdict.evidence()
                         .lastFailure()
                         .flatMap(why -> CheckFailureClassifier.of(why, true))
-                        .filter(InfrastructureCheckFailure::isOfCertificate)
+                        .filter(NonBackendCheckFailure::isOfCertificate)
                         .isPresent();
     }
 

@@ -17,17 +17,17 @@ import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
-import org.bolabaden.outrider.fleet.routing.RoutingView;
+import org.bolabaden.outrider.fleet.routing.CurrentRoutingQueries;
 import org.bolabaden.outrider.fleet.routing.ServiceContainers;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainImpact;
 import org.bolabaden.outrider.health.drain.DrainRefusedException;
 import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.DrainTarget;
-import org.bolabaden.outrider.health.drain.SiteClosure;
+import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
 
 /** Closes a site that an operator drains by its name: every service at its host, and at its container's name with or without www. */
-record SiteDrain(StageQueryFacade stages, Service site) {
+record SiteDrain(SidecarComponents stages, Service site) {
 
     /**
      * Returns the site that the target names; empty if it is none for which Outrider writes a proxy's file.
@@ -35,7 +35,7 @@ record SiteDrain(StageQueryFacade stages, Service site) {
      * @throws DrainRefusedException if the request has a message that no visitor could be shown
      */
     static Optional<SiteDrain> of(
-            StageQueryFacade stages, DrainTarget target, DrainRequest request, Consumer<String> warnings)
+            SidecarComponents stages, DrainTarget target, DrainRequest request, Consumer<String> warnings)
             throws DrainRefusedException {
         Optional<Service> service = Optional.empty();
         if (target instanceof DrainTarget.OfService named) {
@@ -101,7 +101,7 @@ record SiteDrain(StageQueryFacade stages, Service site) {
     private Set<String> closedHosts() {
         return Stream.concat(Stream.of(site), ofSameContainer(site).stream())
                 .flatMap(SiteDrain::hosts)
-                .filter(host -> hosts(site).anyMatch(own -> SiteClosure.isOneSite(own, host)))
+                .filter(host -> hosts(site).anyMatch(own -> MaintenancePageSettings.isOneSite(own, host)))
                 .collect(Collectors.toSet());
     }
 
@@ -115,12 +115,12 @@ record SiteDrain(StageQueryFacade stages, Service site) {
 
     private Drain close(Service service, DrainRequest request) {
         return stages.drains()
-                .closeSite(service.name(), request, SiteClosure.of(service, site.name(), request.message()));
+                .closeSite(service.name(), request, MaintenancePageSettings.of(service, site.name(), request.message()));
     }
 
     /** Returns the services that share a container with that one, or a service in an owner's Traefik. */
     private List<Service> ofSameContainer(Service service) {
-        RoutingView view = stages.discovery().view();
+        CurrentRoutingQueries view = stages.discovery().view();
         Set<String> rules = new HashSet<>();
         Stream.concat(view.own().stream(), view.told().values().stream()).forEach(node -> {
             Set<String> behind = node.routes().stream()

@@ -40,7 +40,7 @@ public final class StatusEvaluationStage implements Stage {
     private static final int SHARE = 50;
     private static final Duration LONGEST_REST = Duration.ofSeconds(5);
 
-    private final Supplier<StageQueryFacade> stages;
+    private final Supplier<SidecarComponents> stages;
     private final LatestVerdict published;
     private final PeriodicWorker worker;
     private final AtomicBoolean news = new AtomicBoolean();
@@ -53,7 +53,7 @@ public final class StatusEvaluationStage implements Stage {
     private volatile Deadline stale = Deadline.after(OLDEST);
 
     /** Creates the stage, which asks for the other stages only once it has started. */
-    public StatusEvaluationStage(Supplier<StageQueryFacade> stages, LatestVerdict published, EventLog events) {
+    public StatusEvaluationStage(Supplier<SidecarComponents> stages, LatestVerdict published, EventLog events) {
         this.stages = stages;
         this.published = published;
         this.worker = new PeriodicWorker(
@@ -110,7 +110,7 @@ public final class StatusEvaluationStage implements Stage {
 
     private NodeStateWithVerdict judgeNow() {
         stale = Deadline.after(OLDEST);
-        StageQueryFacade all = stages.get();
+        SidecarComponents all = stages.get();
         NodeState state = new NodeStateCollector(all).read();
         List<Set<String>> reports =
                 new ArrayList<>(all.peers().fleet().healthyRoutes().values());
@@ -123,7 +123,7 @@ public final class StatusEvaluationStage implements Stage {
         return new NodeStateWithVerdict(state, published.publish(all.history().dated(advised)));
     }
 
-    private static ContainerLogsAdvice advice(StageQueryFacade all) {
+    private static ContainerLogsAdvice advice(SidecarComponents all) {
         Map<NodeName, ContainerLogsAdvice.OfNode> nodes = new HashMap<>();
         Map<NodeName, Set<String>> reports = all.peers().fleet().healthyRoutes();
         all.peers()

@@ -19,12 +19,12 @@ import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
-import org.bolabaden.outrider.fleet.traefik.model.ServiceTree;
+import org.bolabaden.outrider.fleet.traefik.model.NestedServiceServerFinder;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainId;
-import org.bolabaden.outrider.health.drain.SiteClosure;
-import org.bolabaden.outrider.health.probe.socket.TcpActivity;
+import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
+import org.bolabaden.outrider.health.probe.socket.TcpConnectionIdleTimes;
 import org.bolabaden.outrider.health.probe.socket.TcpInfoReader;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -39,7 +39,7 @@ import org.jboss.logging.Logger;
  *
  * <p>Traefik's API shows whether a backend gets new requests. Nothing of Traefik counts the running ones: its metrics
  * count a request when it ends, and never if the visitor leaves during the answer. So they are counted by the
- * connections to the backend, as {@link TcpActivity} explains.
+ * connections to the backend, as {@link TcpConnectionIdleTimes} explains.
  */
 public final class TraefikDrainProgress {
     private static final Logger LOG = Logger.getLogger(TraefikDrainProgress.class);
@@ -60,10 +60,10 @@ public final class TraefikDrainProgress {
     }
 
     /** Returns the load of each drained backend that Traefik has a service for; none if its API has never answered. */
-    Map<BackendId, BackendSessionCounter.Busy> busy(StageQueryFacade stages) {
+    Map<BackendId, BackendSessionCounter.Busy> busy(SidecarComponents stages) {
         Map<BackendId, Drained> drained =
                 poller.running().map(traefik -> drained(stages, traefik)).orElse(Map.of());
-        List<TcpActivity> connections = connections(drained.values());
+        List<TcpConnectionIdleTimes> connections = connections(drained.values());
         Map<BackendId, BackendHealth> health = stages.health().snapshot();
         Map<BackendId, BackendSessionCounter.Busy> busy = new HashMap<>();
         drained.forEach((id, backend) -> {
@@ -78,8 +78,8 @@ public final class TraefikDrainProgress {
     }
 
     /** A stream may outlast another drain, since its client reconnects to another copy. At a closed site it would go on writing. */
-    private long streams(StageQueryFacade stages, BackendId id, Drained backend, List<TcpActivity> connections) {
-        List<TcpActivity> own = connections.stream()
+    private long streams(SidecarComponents stages, BackendId id, Drained backend, List<TcpConnectionIdleTimes> connections) {
+        List<TcpConnectionIdleTimes> own = connections.stream()
                 .filter(one -> backend.addresses().containsKey(one.server()))
                 .toList();
         return stages.services()
@@ -91,18 +91,18 @@ public final class TraefikDrainProgress {
                 .orElse(0L);
     }
 
-    private static boolean isClosed(StageQueryFacade stages, Service service) {
+    private static boolean isClosed(SidecarComponents stages, Service service) {
         return stages.drains().inForce().closures().containsKey(service.name());
     }
 
     /** Returns the URLs of this node's containers behind the route. */
-    public List<URI> containers(StageQueryFacade stages, DiscoveredRoute route) {
+    public List<URI> containers(SidecarComponents stages, DiscoveredRoute route) {
         return poller.running().stream()
                 .flatMap(traefik -> servers(routersOf(route, stages, traefik), traefik))
                 .toList();
     }
 
-    private Map<BackendId, Drained> drained(StageQueryFacade stages, TraefikConfig traefik) {
+    private Map<BackendId, Drained> drained(SidecarComponents stages, TraefikConfig traefik) {
         Set<BackendId> ids = stages.drained();
         Set<DrainId> drains =
                 stages.drains().inForce().all().stream().map(Drain::id).collect(Collectors.toSet());
@@ -136,7 +136,7 @@ public final class TraefikDrainProgress {
 
     /** Describes a backend of services.yaml; empty if Traefik does not show its service. */
     private static Optional<Drained> written(
-            Service service, ServerPlan server, Optional<ServiceTree> loaded, Set<Endpoint> stillInUse) {
+            Service service, ServerPlan server, Optional<NestedServiceServerFinder> loaded, Set<Endpoint> stillInUse) {
         String name = service.name().value() + "@file";
         if (loaded.isPresent() && !loaded.get().services().containsKey(name)) {
             return Optional.empty();
@@ -146,7 +146,7 @@ public final class TraefikDrainProgress {
                 .or(() -> HostName.literal(backend.address().host()))
                 .map(host -> new InetSocketAddress(host, backend.address().port()));
         boolean closed = loaded.filter(
-                        tree -> tree.services().containsKey(SiteClosure.router(service.name()) + "@file"))
+                        tree -> tree.services().containsKey(MaintenancePageSettings.router(service.name()) + "@file"))
                 .isPresent();
         boolean serving = loaded.isEmpty()
                 || loaded.get().firstServers(name).stream()
@@ -164,7 +164,7 @@ public final class TraefikDrainProgress {
 
     /** Describes this node's container behind a route. Discovery knows whether it gets new requests. */
     private static Drained labelled(
-            DiscoveredRoute route, boolean wholeHost, StageQueryFacade stages, TraefikConfig traefik) {
+            DiscoveredRoute route, boolean wholeHost, SidecarComponents stages, TraefikConfig traefik) {
         Stream<Router> ofHost = traefik.http().routers().values().stream()
                 .filter(router -> wholeHost
                         && !router.isOwn()
@@ -179,7 +179,7 @@ public final class TraefikDrainProgress {
         return new Drained(false, addresses);
     }
 
-    private static Stream<Router> routersOf(DiscoveredRoute route, StageQueryFacade stages, TraefikConfig traefik) {
+    private static Stream<Router> routersOf(DiscoveredRoute route, SidecarComponents stages, TraefikConfig traefik) {
         return stages.discovery().view().own().stream()
                 .flatMap(offers -> offers.routes().stream())
                 .filter(offered -> offered.host().equals(route.host())
@@ -188,7 +188,7 @@ public final class TraefikDrainProgress {
     }
 
     private static Stream<URI> servers(Stream<Router> routers, TraefikConfig traefik) {
-        ServiceTree services = new ServiceTree(traefik.http().services());
+        NestedServiceServerFinder services = new NestedServiceServerFinder(traefik.http().services());
         return routers.flatMap(router -> services.servers(router.service()).stream());
     }
 
@@ -198,7 +198,7 @@ public final class TraefikDrainProgress {
         return HostName.literal(server.host()).map(host -> new InetSocketAddress(host, server.port()));
     }
 
-    private static List<TcpActivity> connections(Collection<Drained> drained) {
+    private static List<TcpConnectionIdleTimes> connections(Collection<Drained> drained) {
         try {
             return TcpInfoReader.ofOthersTo(drained.stream()
                     .flatMap(backend -> backend.addresses().keySet().stream())
@@ -209,7 +209,7 @@ public final class TraefikDrainProgress {
         }
     }
 
-    private static long running(Drained backend, List<TcpActivity> connections) {
+    private static long running(Drained backend, List<TcpConnectionIdleTimes> connections) {
         return connections.stream()
                 .filter(connection -> {
                     Boolean http1 = backend.addresses().get(connection.server());

@@ -12,9 +12,9 @@ import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPointsForTlsRouters;
-import org.bolabaden.outrider.fleet.traefik.model.ServiceTree;
+import org.bolabaden.outrider.fleet.traefik.model.NestedServiceServerFinder;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.health.probe.socket.TcpActivity;
+import org.bolabaden.outrider.health.probe.socket.TcpConnectionIdleTimes;
 import org.bolabaden.outrider.health.probe.socket.TcpInfoReader;
 
 /**
@@ -26,7 +26,7 @@ import org.bolabaden.outrider.health.probe.socket.TcpInfoReader;
 record WebSocketAndGrpcCounter(TraefikConfig traefik, TraefikMetricsExporter metrics) {
 
     /** Returns how many of these connections to a backend of the service may carry a stream. */
-    long among(List<TcpActivity> connections, Service service) {
+    long among(List<TcpConnectionIdleTimes> connections, Service service) {
         if (connections.isEmpty()) {
             return 0;
         }
@@ -38,9 +38,9 @@ record WebSocketAndGrpcCounter(TraefikConfig traefik, TraefikMetricsExporter met
         return possible > 0 && service.route().isPresent() && haveAllEnded(connections) ? 0 : possible;
     }
 
-    private long tunnels(List<TcpActivity> connections) {
+    private long tunnels(List<TcpConnectionIdleTimes> connections) {
         try {
-            List<TcpActivity> clients = TcpInfoReader.acceptedAt(clientPorts());
+            List<TcpConnectionIdleTimes> clients = TcpInfoReader.acceptedAt(clientPorts());
             return connections.stream()
                     .filter(one -> clients.stream().anyMatch(one::mayBeTunnelOf))
                     .count();
@@ -64,10 +64,10 @@ record WebSocketAndGrpcCounter(TraefikConfig traefik, TraefikMetricsExporter met
                 .collect(Collectors.toSet());
     }
 
-    private boolean haveAllEnded(List<TcpActivity> connections) {
-        ServiceTree tree = new ServiceTree(traefik.http().services());
+    private boolean haveAllEnded(List<TcpConnectionIdleTimes> connections) {
+        NestedServiceServerFinder tree = new NestedServiceServerFinder(traefik.http().services());
         Set<InetSocketAddress> servers =
-                connections.stream().map(TcpActivity::server).collect(Collectors.toSet());
+                connections.stream().map(TcpConnectionIdleTimes::server).collect(Collectors.toSet());
         Set<String> services = tree.services().keySet().stream()
                 .filter(name -> tree.servers(name).stream()
                         .flatMap(url -> TraefikDrainProgress.literal(url).stream())

@@ -22,8 +22,8 @@ public final class HealthCheckCounter {
 
     private final Supplier<Registry> registry;
     private final PeerProbeCountExchange notices;
-    final ProxyRequestCountCorrector atHaproxy = new ProxyRequestCountCorrector();
-    final ProxyRequestCountCorrector atTraefik = new ProxyRequestCountCorrector();
+    final ProxyProbeCountSubtractor atHaproxy = new ProxyProbeCountSubtractor();
+    final ProxyProbeCountSubtractor atTraefik = new ProxyProbeCountSubtractor();
     private final Map<ServiceName, Long> failures = new ConcurrentHashMap<>();
 
     public HealthCheckCounter(Supplier<Registry> registry, PeerProbeCountExchange notices) {

@@ -34,7 +34,7 @@ public final class RequestCounter implements MetricsWriter.Source {
     private final Inputs inputs;
 
     // The next two fields are guarded by this object's lock.
-    private final TraefikClientRequests traefikVisitors = new TraefikClientRequests();
+    private final TraefikClientRequestCounter traefikVisitors = new TraefikClientRequestCounter();
     private final Map<ServiceName, RequestCounts> totals = new HashMap<>();
 
     private volatile Deadline haproxyRests = Deadline.now();
@@ -104,7 +104,7 @@ public final class RequestCounter implements MetricsWriter.Source {
     }
 
     private Map<ServiceName, RequestCounts> ofTraefik(Registry registry) {
-        return traefikVisitors.next(new TraefikClientRequests.Input(
+        return traefikVisitors.next(new TraefikClientRequestCounter.Input(
                 registry,
                 inputs.routers().get(),
                 inputs.traefik().takeGrowth(),

@@ -21,26 +21,26 @@ public final class CheckFailureClassifier {
      * @param node whether the backend's host is a node; any other host may be a container, whose name goes when it
      *     stops
      */
-    public static Optional<InfrastructureCheckFailure> of(FailureReason why, boolean node) {
+    public static Optional<NonBackendCheckFailure> of(FailureReason why, boolean node) {
         if (why.isOfOwnFile()) {
-            return Optional.of(InfrastructureCheckFailure.UNREADABLE_FILE);
+            return Optional.of(NonBackendCheckFailure.UNREADABLE_FILE);
         }
         if (why.kind().equals(FailureReason.Kind.DNS)) {
             return node && !why.isForbidden()
-                    ? Optional.of(InfrastructureCheckFailure.UNRESOLVED_NAME)
+                    ? Optional.of(NonBackendCheckFailure.UNRESOLVED_NAME)
                     : Optional.empty();
         }
         return switch (why.kind().equals(FailureReason.Kind.TLS) ? why.detail() : "") {
-            case "untrusted" -> Optional.of(InfrastructureCheckFailure.UNTRUSTED_CERTIFICATE);
+            case "untrusted" -> Optional.of(NonBackendCheckFailure.UNTRUSTED_CERTIFICATE);
             case "expired", "expires_soon", "not_yet_valid" ->
-                Optional.of(InfrastructureCheckFailure.OUTDATED_CERTIFICATE);
-            case "name_mismatch" -> Optional.of(InfrastructureCheckFailure.OTHER_NAME_IN_CERTIFICATE);
+                Optional.of(NonBackendCheckFailure.OUTDATED_CERTIFICATE);
+            case "name_mismatch" -> Optional.of(NonBackendCheckFailure.OTHER_NAME_IN_CERTIFICATE);
             default -> Optional.empty();
         };
     }
 
     /** Returns the fault of a Traefik that explains why a check through it has timed out; empty if it does not. */
-    public static Optional<InfrastructureCheckFailure> ofEdge(FailureReason why, TraefikProbeRateLimiter edge) {
+    public static Optional<NonBackendCheckFailure> ofEdge(FailureReason why, TraefikProbeRateLimiter edge) {
         boolean inHandshake =
                 why.kind().equals(FailureReason.Kind.TLS) && why.detail().equals("timeout");
         if (!inHandshake && !why.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT)) {
@@ -48,11 +48,11 @@ public final class CheckFailureClassifier {
         }
         RecentTraefikLatency speed = edge.speed();
         if (speed != RecentTraefikLatency.STALLED && edge.answersLate()) {
-            return Optional.of(InfrastructureCheckFailure.SLOW_TRAEFIK);
+            return Optional.of(NonBackendCheckFailure.SLOW_TRAEFIK);
         }
         // No container takes part in a handshake.
         return inHandshake || speed == RecentTraefikLatency.STALLED
-                ? Optional.of(InfrastructureCheckFailure.STALLED_TRAEFIK)
+                ? Optional.of(NonBackendCheckFailure.STALLED_TRAEFIK)
                 : Optional.empty();
     }
 }

@@ -14,10 +14,10 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
-/** One cause for all backends of a node that are down by the same {@link InfrastructureCheckFailure}. */
+/** One cause for all backends of a node that are down by the same {@link NonBackendCheckFailure}. */
 final class CheckFailureGrouper {
 
-    private record Place(String node, InfrastructureCheckFailure fault) {}
+    private record Place(String node, NonBackendCheckFailure fault) {}
 
     private record Victims(List<OfBackend> backends, Set<String> down) {}
 
@@ -50,7 +50,7 @@ final class CheckFailureGrouper {
                 .toList();
     }
 
-    static String subject(String node, InfrastructureCheckFailure fault) {
+    static String subject(String node, NonBackendCheckFailure fault) {
         return node + "/" + fault.name().toLowerCase(Locale.ROOT);
     }
 

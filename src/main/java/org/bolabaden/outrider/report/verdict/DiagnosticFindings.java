@@ -11,7 +11,7 @@ import org.bolabaden.outrider.support.cause.Cause;
  * @param checks why checks fail, where that is no fault of the backend
  */
 public record DiagnosticFindings(
-        List<Cause> causes, List<VerdictInput.OfName> names, Map<BackendId, InfrastructureCheckFailure> checks) {
+        List<Cause> causes, List<VerdictInput.OfName> names, Map<BackendId, NonBackendCheckFailure> checks) {
 
     /** The findings with all finders switched off. */
     public static final DiagnosticFindings NONE = new DiagnosticFindings(List.of(), List.of(), Map.of());

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.report.verdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
+import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
 
 /**
  * What this node has seen of its own proxies. A service for which it has no way is not verified.
@@ -20,7 +20,7 @@ public record LocalProxyObservations(
         List<VerdictInput.OfName> ofOwners,
         Set<String> routed,
         Map<String, String> certificates,
-        List<NodeHop> hops,
+        List<HopToPeerEntryPoint> hops,
         Set<String> labelled) {
 
     /** Returns the evidence of a node that has seen these ways, and nothing else. */

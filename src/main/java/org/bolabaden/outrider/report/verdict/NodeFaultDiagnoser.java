@@ -193,19 +193,19 @@ final class NodeFaultDiagnoser {
     }
 
     private static boolean isDownBySlowness(OfBackend backend) {
-        return backend.hasCheckFault() && backend.fault().equals(Optional.of(InfrastructureCheckFailure.SLOW_TRAEFIK));
+        return backend.hasCheckFault() && backend.fault().equals(Optional.of(NonBackendCheckFailure.SLOW_TRAEFIK));
     }
 
     /** Returns the cause for a slow Traefik that has taken no backend out. It has the key of the one that has. */
     private Cause slow(OfNode node) {
         return new Cause(
                 CauseKind.CHECK,
-                CheckFailureGrouper.subject(node.name(), InfrastructureCheckFailure.SLOW_TRAEFIK),
+                CheckFailureGrouper.subject(node.name(), NonBackendCheckFailure.SLOW_TRAEFIK),
                 Condition.TROUBLE,
-                InfrastructureCheckFailure.SLOW_TRAEFIK.title(words.node(node.name())),
+                NonBackendCheckFailure.SLOW_TRAEFIK.title(words.node(node.name())),
                 "its clients wait",
                 "it is repeatedly slow to answer new connections, so Outrider probes it less often",
-                InfrastructureCheckFailure.SLOW_TRAEFIK.next(),
+                NonBackendCheckFailure.SLOW_TRAEFIK.next(),
                 facts.now(),
                 Cause.About.ofNode(node.name()),
                 List.of());
@@ -269,7 +269,7 @@ final class NodeFaultDiagnoser {
         String name = about.node().map(words::node).orElse(target);
         List<OfBackend> there = about.node().map(backends::get).orElse(List.of());
         boolean stopped = !there.isEmpty() && there.stream().allMatch(OfBackend::isDown);
-        boolean broken = drain.reason().orElse("").startsWith(RedeployAlertGrace.BROKEN_RELEASE);
+        boolean broken = drain.reason().orElse("").startsWith(RedeployAlertSuppression.BROKEN_RELEASE);
         return new Cause(
                 CauseKind.DRAIN,
                 target + " by " + drain.by(),

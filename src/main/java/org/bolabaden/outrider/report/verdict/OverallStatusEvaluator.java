@@ -74,7 +74,7 @@ final class OverallStatusEvaluator {
                         judged.values().stream().flatMap(name -> name.cause().stream()))
                 .sorted(WORST_FIRST)
                 .toList();
-        UnverifiedHostNameText unverified = new UnverifiedHostNameText(
+        UnconfirmedSitesText unverified = new UnconfirmedSitesText(
                 judged.values().stream()
                         .flatMap(name -> name.lacking().stream())
                         .toList(),
@@ -97,8 +97,8 @@ final class OverallStatusEvaluator {
                 nodes,
                 unverified.names(),
                 unverified.pending(),
-                RedeployAlertGrace.NONE);
-        return verdict.allowing(RedeployAlertGrace.of(facts, verdict, names.containers(), names.updating()));
+                RedeployAlertSuppression.NONE);
+        return verdict.allowing(RedeployAlertSuppression.of(facts, verdict, names.containers(), names.updating()));
     }
 
     private void judgeNames() {

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /**
- * Times the updates that the nodes announce, by this node's own clock. An update excuses a name for {@link RedeployAlertGrace#LONGEST} at most,
+ * Times the updates that the nodes announce, by this node's own clock. An update excuses a name for {@link RedeployAlertSuppression#LONGEST} at most,
  * and no longer once its successor has served. It never excuses an outage that was there before. Immutable and pure.
  *
  * @param down since when each name is down without an excuse
@@ -51,12 +51,12 @@ public record RedeployGraceTimers(Map<String, Update> running, Map<String, Insta
 
         boolean excuses(Instant now) {
             return !over
-                    && !(out && hasLasted(turned, RedeployAlertGrace.LONGEST, now))
+                    && !(out && hasLasted(turned, RedeployAlertSuppression.LONGEST, now))
                     && !hasLasted(
                             since,
                             note.step() == ContainerUpdatePhase.STOPPED
                                     ? WITHOUT_SUCCESSOR
-                                    : RedeployAlertGrace.LONGEST,
+                                    : RedeployAlertSuppression.LONGEST,
                             now);
         }
     }

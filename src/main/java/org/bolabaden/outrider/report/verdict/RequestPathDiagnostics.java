@@ -68,7 +68,7 @@ final class RequestPathDiagnostics {
             case DNS, ROUTER -> false;
             case CERTIFICATE ->
                 backend.fault()
-                        .filter(InfrastructureCheckFailure::isOfCertificate)
+                        .filter(NonBackendCheckFailure::isOfCertificate)
                         .isPresent();
             case HOP, CONTAINER -> name.node().equals(backend.node());
             case OWNER_ROUTER ->

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
-import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
+import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -22,7 +22,7 @@ public final class RequestPathTracer {
     private final NodeState state;
     private final Optional<RouteHealthObservation> way;
     private final String host;
-    private final Optional<TracedRequestTarget> destination;
+    private final Optional<TracedServiceAndBackend> destination;
     private final List<VerdictInput.OfName> faults;
     private final Verdict verdict;
 
@@ -31,7 +31,7 @@ public final class RequestPathTracer {
      *
      * @param destination empty if the name has become no service
      */
-    public RequestPathTracer(NodeState state, Verdict verdict, String host, Optional<TracedRequestTarget> destination) {
+    public RequestPathTracer(NodeState state, Verdict verdict, String host, Optional<TracedServiceAndBackend> destination) {
         this.state = state;
         this.host = host;
         this.destination = destination;
@@ -50,7 +50,7 @@ public final class RequestPathTracer {
         if (destination.isEmpty()) {
             return true;
         }
-        TracedRequestTarget to = destination.get();
+        TracedServiceAndBackend to = destination.get();
         boolean ofOwner = fault.fault().step().compareTo(RequestPathStep.HOP) >= 0;
         // While a backend serves, the faults of its twins and of the host's other routers are not on the visitor's way.
         return fault.services().contains(to.service().name().value())
@@ -135,7 +135,7 @@ public final class RequestPathTracer {
         return switch (cause.kind()) {
             case PROXY -> RequestPathStep.ROUTER;
             case LINK -> RequestPathStep.HOP;
-            default -> destination.map(TracedRequestTarget::failing).orElse(RequestPathStep.CONTAINER);
+            default -> destination.map(TracedServiceAndBackend::failing).orElse(RequestPathStep.CONTAINER);
         };
     }
 
@@ -153,7 +153,7 @@ public final class RequestPathTracer {
                             ? NOT_REACHED
                             : "the host name has no working router, so no node serves it");
         }
-        TracedRequestTarget to = destination.get();
+        TracedServiceAndBackend to = destination.get();
         return switch (step) {
             case CERTIFICATE -> certificate(to);
             case ROUTER -> unverified(step).orElseGet(() -> router(to));
@@ -176,7 +176,7 @@ public final class RequestPathTracer {
                 denied ? "this node's resolver has no address for the name" : "this node's resolver does not answer");
     }
 
-    private StepResult certificate(TracedRequestTarget to) {
+    private StepResult certificate(TracedServiceAndBackend to) {
         if (to.isPassed()) {
             return StepResult.notNeeded(
                     RequestPathStep.CERTIFICATE, "the container's node presents its own certificate");
@@ -187,7 +187,7 @@ public final class RequestPathTracer {
                         RequestPathStep.CERTIFICATE, "this node has seen no certificate for the name"));
     }
 
-    private StepResult router(TracedRequestTarget to) {
+    private StepResult router(TracedServiceAndBackend to) {
         String self = state.self().name();
         if (to.isPassed() || state.edge().routed().contains(to.service().name().value())) {
             return StepResult.passed(RequestPathStep.ROUTER, "Traefik on " + self + " takes the request");
@@ -203,7 +203,7 @@ public final class RequestPathTracer {
                         : "not tested, because no backend is serving");
     }
 
-    private StepResult hop(TracedRequestTarget to, Backend backend) {
+    private StepResult hop(TracedServiceAndBackend to, Backend backend) {
         if (backend.local() || !to.isRouted()) {
             return StepResult.notNeeded(
                     RequestPathStep.HOP,
@@ -219,14 +219,14 @@ public final class RequestPathTracer {
                 ? "passed through"
                 : state.edge().hops().stream()
                         .filter(hop -> hop.node().equals(backend.node()))
-                        .min(Comparator.comparing(NodeHop::scheme))
-                        .map(hop -> (hop.kind() == NodeHop.Kind.PROXY ? "by the PROXY hop" : "by headers")
+                        .min(Comparator.comparing(HopToPeerEntryPoint::scheme))
+                        .map(hop -> (hop.kind() == HopToPeerEntryPoint.Kind.PROXY ? "by the PROXY hop" : "by headers")
                                 + hop.detour().map(via -> ", through " + via).orElse(""))
                         .orElse("by headers");
         return StepResult.passed(RequestPathStep.HOP, "to " + backend.node() + ", " + how);
     }
 
-    private StepResult ownerRouter(TracedRequestTarget to) {
+    private StepResult ownerRouter(TracedServiceAndBackend to) {
         if (!to.isRouted()) {
             return StepResult.notNeeded(
                     RequestPathStep.OWNER_ROUTER,
@@ -244,7 +244,7 @@ public final class RequestPathTracer {
                 : StepResult.unknown(RequestPathStep.OWNER_ROUTER, NOT_REACHED);
     }
 
-    private StepResult container(TracedRequestTarget to) {
+    private StepResult container(TracedServiceAndBackend to) {
         if (to.serving()) {
             return StepResult.passed(
                     RequestPathStep.CONTAINER,

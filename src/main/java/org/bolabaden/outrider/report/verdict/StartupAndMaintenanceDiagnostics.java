@@ -68,7 +68,7 @@ public final class StartupAndMaintenanceDiagnostics {
      */
     static List<Cause> ofServices(
             VerdictInput facts, VerdictPhrases words, Map<String, Condition> conditions, List<Cause> causes) {
-        List<String> updating = RedeployAlertGrace.updating(causes);
+        List<String> updating = RedeployAlertSuppression.updating(causes);
         Map<Condition, List<String>> unserved = new EnumMap<>(Condition.class);
         for (VerdictInput.OfService service : facts.services()) {
             Condition condition = conditions.getOrDefault(service.name(), Condition.UNKNOWN);

@@ -17,7 +17,7 @@ record StatusHeadline(Condition condition, String text) {
             VerdictPhrases words,
             List<Cause> causes,
             Map<String, Condition> services,
-            UnverifiedHostNameText unverified) {
+            UnconfirmedSitesText unverified) {
         String self = words.node(facts.self().name());
         if (facts.isolation().isPresent()) {
             return new StatusHeadline(Condition.DOWN, self + " is isolated");
@@ -53,7 +53,7 @@ record StatusHeadline(Condition condition, String text) {
         StatusHeadline served = served(
                 words,
                 services,
-                RedeployAlertGrace.updating(causes),
+                RedeployAlertSuppression.updating(causes),
                 unverified,
                 troubles > 0 || causes.stream().anyMatch(cause -> cause.kind().degrades()));
         if (worst.isEmpty()) {
@@ -83,7 +83,7 @@ record StatusHeadline(Condition condition, String text) {
             VerdictPhrases words,
             Map<String, Condition> services,
             List<String> updating,
-            UnverifiedHostNameText unverified,
+            UnconfirmedSitesText unverified,
             boolean trouble) {
         Set<String> lacking = Set.copyOf(unverified.names());
         List<String> unknown = named(services, Condition.UNKNOWN).stream()

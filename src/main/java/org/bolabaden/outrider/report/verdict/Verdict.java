@@ -25,7 +25,7 @@ public record Verdict(
         Map<String, Condition> nodes,
         List<String> unverified,
         Set<String> pending,
-        RedeployAlertGrace grace) {
+        RedeployAlertSuppression grace) {
 
     /** Creates an overview in which no name lacks evidence. */
     public Verdict(
@@ -34,7 +34,7 @@ public record Verdict(
             List<Cause> causes,
             Map<String, Condition> services,
             Map<String, Condition> nodes) {
-        this(condition, headline, causes, services, nodes, List.of(), Set.of(), RedeployAlertGrace.NONE);
+        this(condition, headline, causes, services, nodes, List.of(), Set.of(), RedeployAlertSuppression.NONE);
     }
 
     /** Returns the verdict on every name that anything asks for, of which those are being updated. Pure. */
@@ -63,7 +63,7 @@ public record Verdict(
                 condition, headline, causes.stream().map(change).toList(), services, nodes, unverified, pending, grace);
     }
 
-    public Verdict allowing(RedeployAlertGrace other) {
+    public Verdict allowing(RedeployAlertSuppression other) {
         return new Verdict(condition, headline, causes, services, nodes, unverified, pending, other);
     }
 

@@ -131,9 +131,9 @@ public record VerdictInput(
             boolean planned,
             Instant since,
             String why,
-            Optional<InfrastructureCheckFailure> fault) {
+            Optional<NonBackendCheckFailure> fault) {
 
-        /** Creates the facts of a backend whose checks have no {@link InfrastructureCheckFailure}. */
+        /** Creates the facts of a backend whose checks have no {@link NonBackendCheckFailure}. */
         public OfBackend(
                 String name,
                 String node,

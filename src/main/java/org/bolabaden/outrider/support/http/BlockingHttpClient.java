@@ -106,7 +106,7 @@ public final class BlockingHttpClient {
         }
     }
 
-    private record SocketBytes(Socket socket) implements ByteConnection {
+    private record SocketBytes(Socket socket) implements BlockingConnection {
         @Override
         public int read(byte[] into) throws IOException {
             return socket.getInputStream().read(into);

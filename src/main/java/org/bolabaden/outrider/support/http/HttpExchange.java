@@ -32,7 +32,7 @@ import java.util.TreeMap;
 public final class HttpExchange extends InputStream {
     private static final int PIECE = 8_192;
 
-    private final ByteConnection connection;
+    private final BlockingConnection connection;
     private final EmbeddedChannel codec = new EmbeddedChannel();
     private final byte[] piece = new byte[PIECE];
     private byte[] content = new byte[0];
@@ -41,7 +41,7 @@ public final class HttpExchange extends InputStream {
     private HttpHeaders headers = EmptyHttpHeaders.INSTANCE;
     private boolean ended;
 
-    public HttpExchange(ByteConnection connection) {
+    public HttpExchange(BlockingConnection connection) {
         this.connection = connection;
         // Heap buffers are used, so they need not be released.
         codec.config().setAllocator(new UnpooledByteBufAllocator(false, true));

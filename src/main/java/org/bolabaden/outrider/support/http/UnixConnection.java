@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.bolabaden.outrider.support.process.UnixAddress;
 
 /** A connection over a UNIX socket. It waits with a selector, because such a channel has no timeouts of its own. */
-public final class UnixConnection implements ByteConnection {
+public final class UnixConnection implements BlockingConnection {
     private final SocketChannel channel;
     private final Selector selector;
     private final int timeoutMillis;

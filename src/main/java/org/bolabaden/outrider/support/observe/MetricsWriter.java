@@ -62,7 +62,7 @@ public interface MetricsWriter {
     MetricsWriter sample(String ending);
 
     /** Adds shared labels as the first labels of the sample. */
-    MetricsWriter labels(LabelSet shared);
+    MetricsWriter labels(PrometheusLabelSet shared);
 
     /** Adds a label to the sample, and escapes the characters that the format reserves. */
     MetricsWriter label(String name, String value);

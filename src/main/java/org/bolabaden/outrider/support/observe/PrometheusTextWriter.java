@@ -43,7 +43,7 @@ public final class PrometheusTextWriter implements MetricsWriter {
     }
 
     @Override
-    public MetricsWriter labels(LabelSet shared) {
+    public MetricsWriter labels(PrometheusLabelSet shared) {
         text(labelled ? "," : "{");
         labelled = true;
         return octets(shared.text());
@@ -52,7 +52,7 @@ public final class PrometheusTextWriter implements MetricsWriter {
     @Override
     public MetricsWriter label(String name, String value) {
         StringBuilder escaped = new StringBuilder(value.length());
-        LabelSet.escape(value, escaped);
+        PrometheusLabelSet.escape(value, escaped);
         text(labelled ? "," : "{").text(name).text("=\"").text(escaped.toString());
         labelled = true;
         return text("\"");

@@ -38,8 +38,8 @@ public final class RedisConnection {
         Context loop = vertx.getOrCreateContext();
         this.vertx = vertx;
         this.server = server;
-        this.client = ReplyLimitedClientFactory.create(
-                vertx, server, options, new ReplyLimitFilter(most, why -> VertxLoops.emit(loop, why, this::ended)));
+        this.client = ReplySizeLimitedClientFactory.create(
+                vertx, server, options, new ReplySizeLimitFilter(most, why -> VertxLoops.emit(loop, why, this::ended)));
     }
 
     /**

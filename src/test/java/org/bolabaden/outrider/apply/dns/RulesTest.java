@@ -22,7 +22,7 @@ class RulesTest {
     private static final RecordKey KEY = new RecordKey("www.example.org", RecordType.A);
     private static final InetAddress OURS = InetAddress.ofLiteral("203.0.113.1");
 
-    private static ZoneRecord record(String id, String address, OwnerTag mark) {
+    private static ZoneRecord record(String id, String address, RecordOwnerComment mark) {
         return new ZoneRecord(id, KEY, InetAddress.ofLiteral(address), 60, false, mark);
     }
 
@@ -38,23 +38,23 @@ class RulesTest {
 
     @Test
     void aMarkIsReadAsItWasWrittenAndOtherCommentsAreNone() {
-        assertThat(OwnerTag.read(OwnerTag.of("node1").text())).isEqualTo(OwnerTag.of("node1"));
-        assertThat(OwnerTag.read(OwnerTag.of("node1").leaving(true).text()))
-                .isEqualTo(OwnerTag.of("node1").leaving(true));
-        assertThat(OwnerTag.read("outrider node=node1 by Ada").leaving(true).text())
+        assertThat(RecordOwnerComment.read(RecordOwnerComment.of("node1").text())).isEqualTo(RecordOwnerComment.of("node1"));
+        assertThat(RecordOwnerComment.read(RecordOwnerComment.of("node1").leaving(true).text()))
+                .isEqualTo(RecordOwnerComment.of("node1").leaving(true));
+        assertThat(RecordOwnerComment.read("outrider node=node1 by Ada").leaving(true).text())
                 .isEqualTo("outrider node=node1 leaving by Ada");
-        assertThat(OwnerTag.read("made by outrider node=node1").node()).isEmpty();
-        assertThat(OwnerTag.read("")).isEqualTo(OwnerTag.NONE);
+        assertThat(RecordOwnerComment.read("made by outrider node=node1").node()).isEmpty();
+        assertThat(RecordOwnerComment.read("")).isEqualTo(RecordOwnerComment.NONE);
     }
 
     @Test
     void anotherTtlIsCorrectedButNotWhereTheProxyHasItsOwn() {
-        ZoneRecord slow = new ZoneRecord("a", KEY, OURS, 300, false, OwnerTag.of("node1"));
+        ZoneRecord slow = new ZoneRecord("a", KEY, OURS, 300, false, RecordOwnerComment.of("node1"));
         assertThat(plan(PRESENT, false, slow).changes())
                 .singleElement()
                 .satisfies(change -> assertThat(change.purpose()).isEqualTo(Purpose.CORRECT));
 
-        ZoneRecord proxied = new ZoneRecord("a", KEY, OURS, 1, true, OwnerTag.of("node1"));
+        ZoneRecord proxied = new ZoneRecord("a", KEY, OURS, 1, true, RecordOwnerComment.of("node1"));
         RecordSetPlan kept = ZonePlanner.plan(
                         new DesiredRecords("node1", Map.of(KEY, PRESENT), 60, true, false, Set.of()), List.of(proxied))
                 .getFirst();
@@ -63,8 +63,8 @@ class RulesTest {
 
     @Test
     void aRecordWithOurAddressIsTakenOverOnRequestAndNeverFromAnotherNode() {
-        ZoneRecord unmarked = record("a", "203.0.113.1", OwnerTag.NONE);
-        ZoneRecord others = record("a", "203.0.113.1", OwnerTag.of("node2"));
+        ZoneRecord unmarked = record("a", "203.0.113.1", RecordOwnerComment.NONE);
+        ZoneRecord others = record("a", "203.0.113.1", RecordOwnerComment.of("node2"));
 
         assertThat(plan(PRESENT, false, unmarked).standing()).isEqualTo(Standing.REFUSED);
         assertThat(plan(PRESENT, true, unmarked).changes().getFirst().purpose()).isEqualTo(Purpose.ADOPT);
@@ -74,12 +74,12 @@ class RulesTest {
 
     @Test
     void aRecordIsAnnouncedBeforeItGoesAndOnlyWhileAnotherStays() {
-        ZoneRecord own = record("a", "203.0.113.1", OwnerTag.of("node1"));
-        ZoneRecord leaving = record("a", "203.0.113.1", OwnerTag.of("node1").leaving(true));
-        ZoneRecord other = record("b", "203.0.113.2", OwnerTag.of("node2"));
+        ZoneRecord own = record("a", "203.0.113.1", RecordOwnerComment.of("node1"));
+        ZoneRecord leaving = record("a", "203.0.113.1", RecordOwnerComment.of("node1").leaving(true));
+        ZoneRecord other = record("b", "203.0.113.2", RecordOwnerComment.of("node2"));
         ZoneRecord otherLeaving =
-                record("b", "203.0.113.2", OwnerTag.of("node2").leaving(true));
-        ZoneRecord smaller = record("c", "203.0.113.3", OwnerTag.of("node0").leaving(true));
+                record("b", "203.0.113.2", RecordOwnerComment.of("node2").leaving(true));
+        ZoneRecord smaller = record("c", "203.0.113.3", RecordOwnerComment.of("node0").leaving(true));
 
         assertThat(plan(WITHDRAWN, false, own, other).changes().getFirst().purpose())
                 .isEqualTo(Purpose.ANNOUNCE);
@@ -99,7 +99,7 @@ class RulesTest {
 
     @Test
     void anUnknownAddressChangesNothing() {
-        ZoneRecord own = record("a", "203.0.113.9", OwnerTag.of("node1"));
+        ZoneRecord own = record("a", "203.0.113.9", RecordOwnerComment.of("node1"));
 
         assertThat(plan(new DesiredRecord.Unknown("nobody agrees"), true, own).changes())
                 .isEmpty();
@@ -127,13 +127,13 @@ class RulesTest {
         InetAddress other = InetAddress.ofLiteral("203.0.113.2");
         InetAddress six = InetAddress.ofLiteral("2001:db8::1");
 
-        assertThat(PublicIpVote.of(List.of(OURS, OURS, other), RecordType.A, 2)).contains(OURS);
-        assertThat(PublicIpVote.of(List.of(OURS, OURS, other, other), RecordType.A, 2))
+        assertThat(PublicIpQuorum.of(List.of(OURS, OURS, other), RecordType.A, 2)).contains(OURS);
+        assertThat(PublicIpQuorum.of(List.of(OURS, OURS, other, other), RecordType.A, 2))
                 .isEmpty();
-        assertThat(PublicIpVote.of(List.of(OURS, other), RecordType.A, 2)).isEmpty();
-        assertThat(PublicIpVote.of(List.of(OURS, OURS, six), RecordType.AAAA, 1))
+        assertThat(PublicIpQuorum.of(List.of(OURS, other), RecordType.A, 2)).isEmpty();
+        assertThat(PublicIpQuorum.of(List.of(OURS, OURS, six), RecordType.AAAA, 1))
                 .contains(six);
-        assertThat(PublicIpVote.of(List.of(), RecordType.A, 1)).isEmpty();
+        assertThat(PublicIpQuorum.of(List.of(), RecordType.A, 1)).isEmpty();
     }
 
     @ParameterizedTest
@@ -193,11 +193,11 @@ class RulesTest {
 
     @Test
     void aRecordOfAnotherNodeThatIsProxiedOtherwiseIsToldSinceItDecidesForAllOfItsName() {
-        ZoneRecord own = record("a", "203.0.113.1", OwnerTag.of("node1"));
+        ZoneRecord own = record("a", "203.0.113.1", RecordOwnerComment.of("node1"));
         InetAddress theirs = InetAddress.ofLiteral("203.0.113.2");
-        ZoneRecord proxied = new ZoneRecord("b", KEY, theirs, 1, true, OwnerTag.of("node2"));
+        ZoneRecord proxied = new ZoneRecord("b", KEY, theirs, 1, true, RecordOwnerComment.of("node2"));
         ZoneRecord elsewhere = new ZoneRecord(
-                "b", new RecordKey("api.example.org", RecordType.A), theirs, 1, true, OwnerTag.of("node2"));
+                "b", new RecordKey("api.example.org", RecordType.A), theirs, 1, true, RecordOwnerComment.of("node2"));
 
         assertThat(plan(PRESENT, false, own, proxied).standing().isRight()).isFalse();
         assertThat(plan(PRESENT, false, own, proxied).reason()).contains("the record of node2 is proxied");
@@ -215,16 +215,16 @@ class RulesTest {
 
     @Test
     void aDeadPeersRecordIsAnnouncedBeforeItGoes() {
-        ZoneRecord own = record("a", "203.0.113.1", OwnerTag.of("node1"));
+        ZoneRecord own = record("a", "203.0.113.1", RecordOwnerComment.of("node1"));
         DesiredRecords wanted = new DesiredRecords("node1", Map.of(KEY, PRESENT), 60, false, false, Set.of("node2"));
-        Function<OwnerTag, Purpose> next =
+        Function<RecordOwnerComment, Purpose> next =
                 mark -> ZonePlanner.plan(wanted, List.of(own, record("b", "203.0.113.2", mark)))
                         .getFirst()
                         .changes()
                         .getFirst()
                         .purpose();
 
-        assertThat(next.apply(OwnerTag.of("node2"))).isEqualTo(Purpose.ANNOUNCE_PEER);
-        assertThat(next.apply(OwnerTag.of("node2").leaving(true))).isEqualTo(Purpose.WITHDRAW_PEER);
+        assertThat(next.apply(RecordOwnerComment.of("node2"))).isEqualTo(Purpose.ANNOUNCE_PEER);
+        assertThat(next.apply(RecordOwnerComment.of("node2").leaving(true))).isEqualTo(Purpose.WITHDRAW_PEER);
     }
 }

@@ -27,13 +27,13 @@ class UsersRecordsTest {
     private static ZoneRecord record(String address, int ttl, boolean proxied, String comment) {
         InetAddress ip = InetAddress.ofLiteral(address);
         return new ZoneRecord(
-                address, new RecordKey("example.org", RecordType.of(ip)), ip, ttl, proxied, OwnerTag.read(comment));
+                address, new RecordKey("example.org", RecordType.of(ip)), ip, ttl, proxied, RecordOwnerComment.read(comment));
     }
 
     private RecordSetPlan plan(DesiredRecord wish, ZoneRecord... observed) {
         DesiredRecords wanted = new DesiredRecords(
                 "node1", Map.of(new RecordKey("example.org", RecordType.A), wish), 60, wantsProxy, true, Set.of());
-        return new NodeNameConflictPlanner()
+        return new DuplicateNodeNameResolver()
                 .plan(wanted, List.of(observed), Instant.EPOCH, Duration.ofMinutes(1))
                 .getFirst();
     }

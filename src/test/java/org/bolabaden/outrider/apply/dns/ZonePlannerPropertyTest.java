@@ -71,15 +71,15 @@ class ZonePlannerPropertyTest {
 
     /** A record by hand, beside that of a node which does nothing. Alone, it would keep the fleet out of the name. */
     private static SharedZone withOthers(SharedZone zone) {
-        return zone.with(new ZoneRecord("by-hand", Fleet.KEY, Member.ip(99), 300, true, OwnerTag.NONE))
-                .with(new ZoneRecord("idle", Fleet.KEY, Member.ip(98), 300, true, OwnerTag.of("idle")));
+        return zone.with(new ZoneRecord("by-hand", Fleet.KEY, Member.ip(99), 300, true, RecordOwnerComment.NONE))
+                .with(new ZoneRecord("idle", Fleet.KEY, Member.ip(98), 300, true, RecordOwnerComment.of("idle")));
     }
 
     @Property(tries = 1_000)
     void aNameThatWasAdoptedWithItsProxyNeverGetsAnOpenRecord(@ForAll("happenings") List<Happening> happenings) {
         SharedZone zone = new SharedZone()
                 .with(new ZoneRecord(
-                        "adopted", Fleet.KEY, Member.ip(1), 1, true, OwnerTag.read("outrider node=node1 preserve")));
+                        "adopted", Fleet.KEY, Member.ip(1), 1, true, RecordOwnerComment.read("outrider node=node1 preserve")));
         Fleet fleet = new Fleet(zone);
         NAMES.forEach(name -> fleet.join(name, NAMES.indexOf(name) + 1, false));
 
@@ -175,8 +175,8 @@ class ZonePlannerPropertyTest {
     @Property(tries = 1_000)
     void theRecordOfADeadPeerGoesAndNoOther(@ForAll("happenings") List<Happening> happenings) {
         SharedZone zone = new SharedZone()
-                .with(new ZoneRecord("", Fleet.KEY, Member.ip(77), 60, false, OwnerTag.of("gone")))
-                .with(new ZoneRecord("", Fleet.KEY, Member.ip(78), 60, false, OwnerTag.of("elsewhere")));
+                .with(new ZoneRecord("", Fleet.KEY, Member.ip(77), 60, false, RecordOwnerComment.of("gone")))
+                .with(new ZoneRecord("", Fleet.KEY, Member.ip(78), 60, false, RecordOwnerComment.of("elsewhere")));
         Fleet fleet = new Fleet(zone);
         fleet.join("node1", 1, false).dead = java.util.Set.of("gone");
         fleet.join("node2", 2, false).dead = java.util.Set.of("gone");

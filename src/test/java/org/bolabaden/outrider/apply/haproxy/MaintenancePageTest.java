@@ -9,7 +9,7 @@ import org.bolabaden.outrider.blackbox.Sidecar;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
-import org.bolabaden.outrider.health.drain.SiteClosure;
+import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,8 +29,8 @@ class MaintenancePageTest {
                   - {input: 'builtin:traefik-http', output: %s/traefik.yaml}
                   - {input: 'builtin:haproxy-tcp', output: %2$s/tcp.cfg, reload: 'true'}
                 """.formatted(forTraefik, directory);
-        SiteClosure closure =
-                new SiteClosure("shop.example.org", Optional.of("It's <late> " + "🔧".repeat(188)), "", "");
+        MaintenancePageSettings closure =
+                new MaintenancePageSettings("shop.example.org", Optional.of("It's <late> " + "🔧".repeat(188)), "", "");
 
         try (WebServer _ = new WebServer("127.0.0.2", edge, (_, _) -> HttpMessage.answer(200, Map.of(), "open"));
                 RenderedHaproxy _ = new RenderedHaproxy(

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.bolabaden.outrider.apply.haproxy.desired.ServerMatcher;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMatcher;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
@@ -29,7 +29,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.drain.SiteClosure;
+import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.Plan;
@@ -41,7 +41,7 @@ public final class RenderedHaproxy implements AutoCloseable {
     private final Path directory;
     private final NodeSettings settings;
     private final Process process;
-    private final Map<ServiceName, SiteClosure> closed;
+    private final Map<ServiceName, MaintenancePageSettings> closed;
 
     /**
      * Renders for the node {@code node1} with all backends up and primaries by name, and starts it.
@@ -59,7 +59,7 @@ public final class RenderedHaproxy implements AutoCloseable {
             String haproxySettings,
             String services,
             String watcher,
-            Map<ServiceName, SiteClosure> closed)
+            Map<ServiceName, MaintenancePageSettings> closed)
             throws Exception {
         this.closed = closed;
         this.directory = directory;
@@ -103,7 +103,7 @@ public final class RenderedHaproxy implements AutoCloseable {
         for (Backend backend : registry.backends()) {
             Optional<InetAddress> address = backend.address().host().equals("localhost")
                     ? Optional.of(InetAddress.getLoopbackAddress())
-                    : ServerMatcher.literal(backend);
+                    : ServiceToHaproxyMatcher.literal(backend);
             verdicts.put(backend.id(), new BackendVerdict(BackendVerdict.Status.UP, Instant.EPOCH, "test", address));
         }
         return Planner.plan(

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.fleet.traefik.AcmeChallengeRelayRouters;
 import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
 import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
 import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouters;
-import org.bolabaden.outrider.fleet.traefik.PlannedExtraProxyFiles;
+import org.bolabaden.outrider.fleet.traefik.PlannedRouterCaAndDrainFiles;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,11 +43,11 @@ class RouterAndCertificateWriterTest {
 
     private void plan(long number, Path place, Map<OutriderOwnedRouterFile, Optional<OutriderOwnedRouters>> routers)
             throws InterruptedException {
-        PlannedExtraProxyFiles.Authorities copy =
-                new PlannedExtraProxyFiles.Authorities(place.resolve("outrider-nodes.pem"), "certificates");
+        PlannedRouterCaAndDrainFiles.Authorities copy =
+                new PlannedRouterCaAndDrainFiles.Authorities(place.resolve("outrider-nodes.pem"), "certificates");
         files.follow(
                 number,
-                new PlannedExtraProxyFiles(List.of(place.resolve("outrider.yaml")), routers, Optional.of(copy)));
+                new PlannedRouterCaAndDrainFiles(List.of(place.resolve("outrider.yaml")), routers, Optional.of(copy)));
         files.await(number);
     }
 
@@ -72,11 +72,11 @@ class RouterAndCertificateWriterTest {
 
     @Test
     void theFileForKeepalivedExistsWhileTheNodeIsDrained() throws Exception {
-        files.follow(1, PlannedExtraProxyFiles.NONE.withDrain(directory, true));
+        files.follow(1, PlannedRouterCaAndDrainFiles.NONE.withDrain(directory, true));
         files.await(1);
         assertThat(directory.resolve("drained")).hasContent("1");
 
-        files.follow(2, PlannedExtraProxyFiles.NONE.withDrain(directory, false));
+        files.follow(2, PlannedRouterCaAndDrainFiles.NONE.withDrain(directory, false));
         files.await(2);
         assertThat(directory.resolve("drained")).doesNotExist();
     }

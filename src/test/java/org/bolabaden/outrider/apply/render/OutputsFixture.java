@@ -63,7 +63,7 @@ final class OutputsFixture {
     RenderLimits rendering = RenderLimits.DEFAULT;
     TemplateModel model = TestModels.model(100, "redis");
     private ProcessRunner commands = new ProcessRunner();
-    private OutputUpdater outputs;
+    private ConfigFileUpdater outputs;
     private volatile Runnable judged = () -> {};
 
     OutputsFixture(Path directory) throws IOException {
@@ -84,7 +84,7 @@ final class OutputsFixture {
     void restart() {
         commands.close();
         commands = new ProcessRunner();
-        outputs = new OutputUpdater(
+        outputs = new ConfigFileUpdater(
                 new Renderer(rendering),
                 new OutputStore(stateDir, events::add, () -> now),
                 checks,
@@ -126,7 +126,7 @@ final class OutputsFixture {
     }
 
     List<OutputStatus> all() {
-        return outputs.apply(templates, template -> model, OutputUpdater.Mode.NORMAL);
+        return outputs.apply(templates, template -> model, ConfigFileUpdater.Mode.NORMAL);
     }
 
     /** What a round that breaks off would be blamed on. */
@@ -139,7 +139,7 @@ final class OutputsFixture {
     }
 
     OutputStatus force() {
-        return outputs.apply(templates, template -> model, OutputUpdater.Mode.FORCE)
+        return outputs.apply(templates, template -> model, ConfigFileUpdater.Mode.FORCE)
                 .getFirst();
     }
 

@@ -25,14 +25,14 @@ public final class SimulatedOutputs {
     private SimulatedOutputs() {}
 
     /** Outputs whose memory is in that directory. */
-    public static OutputUpdater of(
+    public static ConfigFileUpdater of(
             Path memory,
             Map<ProxyKind, RenderedConfigCheck> checks,
             Map<ProxyKind, ReloadStrategy> reloads,
             ProcessRunner commands,
             EventSink events,
             InstantSource clock) {
-        return new OutputUpdater(
+        return new ConfigFileUpdater(
                 RENDERER,
                 new OutputStore(memory, events, clock),
                 checks,

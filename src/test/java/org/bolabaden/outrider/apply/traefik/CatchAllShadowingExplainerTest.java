@@ -73,7 +73,7 @@ class CatchAllShadowingExplainerTest {
                                 Drains.NONE,
                                 Instant.EPOCH))
                 .plan();
-        TraefikSnapshotRouterPlanner traefik = TraefikSnapshotRouterPlanner.asked(node);
+        PolledTraefikRouterPlanProvider traefik = PolledTraefikRouterPlanProvider.asked(node);
         Template only = node.templates().getFirst();
         rendered = new Renderer()
                 .render(

@@ -2,14 +2,14 @@ package org.bolabaden.outrider.apply.traefik;
 
 import java.util.Collection;
 import java.util.List;
-import org.bolabaden.outrider.apply.render.model.LocalTraefikModel;
+import org.bolabaden.outrider.apply.render.model.TraefikRouterPlanProvider;
 import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
 
-/** Plans Outrider's routers as {@link TraefikSnapshotRouterPlanner} does, from snapshots that the simulation hands over. */
-public final class SimulatedTraefikBeside implements LocalTraefikModel {
+/** Plans Outrider's routers as {@link PolledTraefikRouterPlanProvider} does, from snapshots that the simulation hands over. */
+public final class SimulatedTraefikBeside implements TraefikRouterPlanProvider {
 
     private UserTraefikConfiguration around = UserTraefikConfiguration.UNKNOWN;
     private List<UserDefinedRouter> guards = List.of();

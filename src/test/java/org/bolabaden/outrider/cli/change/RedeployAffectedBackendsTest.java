@@ -47,7 +47,7 @@ class RedeployAffectedBackendsTest {
     }
 
     private RedeployAffectedBackends find(String name) throws IOException {
-        return RedeployAffectedBackends.find(name, services, applications, new LeftoverDrains(List.of()));
+        return RedeployAffectedBackends.find(name, services, applications, new FailedRedeployDrains(List.of()));
     }
 
     private List<String> taken(String name) throws IOException {
@@ -84,7 +84,7 @@ class RedeployAffectedBackendsTest {
                         "a",
                         List.of(service("a.example.org", "node1"), service("a.example.net", "node1")),
                         List.of(),
-                        new LeftoverDrains(List.of())))
+                        new FailedRedeployDrains(List.of())))
                 .hasMessage("'a' is ambiguous, it matches a.example.org, a.example.net: name one of them");
     }
 
@@ -101,7 +101,7 @@ class RedeployAffectedBackendsTest {
                 .toList();
 
         RedeployAffectedBackends target = RedeployAffectedBackends.find(
-                name, elsewhere, List.of(), LeftoverDrains.of(drains, new NodeName("node1")));
+                name, elsewhere, List.of(), FailedRedeployDrains.of(drains, new NodeName("node1")));
 
         assertThat(target.services()).isEqualTo(elsewhere.subList(0, 2));
         assertThat(target.leftOut()).containsExactly("shop.example.org/node1:80", "cart.example.org/node1:80");
@@ -118,7 +118,7 @@ class RedeployAffectedBackendsTest {
                                 "by",
                                 node,
                                 "reason",
-                                LeftoverDrains.reason(typed))),
+                                FailedRedeployDrains.reason(typed))),
                 DrainsJson.Drain.class);
     }
 }

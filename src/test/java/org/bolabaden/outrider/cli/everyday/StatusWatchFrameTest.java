@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.cli.client.Json;
-import org.bolabaden.outrider.cli.terminal.FullScreen;
+import org.bolabaden.outrider.cli.terminal.AlternateScreen;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
 import org.bolabaden.outrider.report.api.json.StatusJson;
@@ -57,7 +57,7 @@ class StatusWatchFrameTest {
     }
 
     private static List<String> lines(StatusWatchFrame status, int lines) {
-        return status.lines(terminal(false), new FullScreen.Size(lines, 80), "", AT);
+        return status.lines(terminal(false), new AlternateScreen.Size(lines, 80), "", AT);
     }
 
     @Test
@@ -85,24 +85,24 @@ class StatusWatchFrameTest {
     @Test
     void whenTheSidecarIsAwayTheAgeOfWhatIsShownIsTold() throws Exception {
         assertThat(status().lines(
-                                terminal(false), new FullScreen.Size(24, 80), "no sidecar answers", AT.plusSeconds(7)))
+                                terminal(false), new AlternateScreen.Size(24, 80), "no sidecar answers", AT.plusSeconds(7)))
                 .first()
                 .isEqualTo("status from 7 s ago: no sidecar answers");
     }
 
     @Test
     void aLongLineGoesOnBelowAndLosesNothing() {
-        assertThat(FullScreen.wrap("\u001b[31m3 checks failed in a row: refused\u001b[0m", 20))
+        assertThat(AlternateScreen.wrap("\u001b[31m3 checks failed in a row: refused\u001b[0m", 20))
                 .containsExactly("\u001b[31m3 checks failed in", "      a row:", "      refused\u001b[0m");
-        assertThat(FullScreen.wrap("/etc/traefik/dynamic/all.yaml", 20))
+        assertThat(AlternateScreen.wrap("/etc/traefik/dynamic/all.yaml", 20))
                 .containsExactly("/etc/traefik/dynami", "      c/all.yaml");
     }
 
     @Test
     void aWindowThatDoesNotSayHowLargeItIsHasTheUsualSize() {
-        assertThat(FullScreen.parse("37 120\n")).isEqualTo(new FullScreen.Size(37, 120));
-        assertThat(FullScreen.parse("0 0\n")).isEqualTo(new FullScreen.Size(24, 80));
-        assertThat(FullScreen.parse("stty: not a tty")).isEqualTo(new FullScreen.Size(24, 80));
+        assertThat(AlternateScreen.parse("37 120\n")).isEqualTo(new AlternateScreen.Size(37, 120));
+        assertThat(AlternateScreen.parse("0 0\n")).isEqualTo(new AlternateScreen.Size(24, 80));
+        assertThat(AlternateScreen.parse("stty: not a tty")).isEqualTo(new AlternateScreen.Size(24, 80));
     }
 
     @Test

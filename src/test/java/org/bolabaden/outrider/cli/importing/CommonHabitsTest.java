@@ -23,7 +23,7 @@ class CommonHabitsTest {
             """;
 
     private static String imported(String text) throws Exception {
-        return ImportSourcesTest.imported(Path.of("a"), text.getBytes(StandardCharsets.UTF_8));
+        return ClassifiedImportFilesTest.imported(Path.of("a"), text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String router(String keys) {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
+import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.endtoend.rig.Visit;
@@ -26,7 +26,7 @@ record HaproxyComments(ImportedRegistry imported) {
             return imported.leftOut().stream().anyMatch(Pattern.compile(named).asPredicate());
         }
         List<String> notes = imported.notesOf(service.get());
-        boolean closed = service.get().site().access().allowed().equals(List.of(ServiceDraft.NO_CLIENT));
+        boolean closed = service.get().site().access().allowed().equals(List.of(ImportedServiceDraft.NO_CLIENT));
         return notes.stream().anyMatch(note -> closed || names(note, request.visit(), original, ours));
     }
 

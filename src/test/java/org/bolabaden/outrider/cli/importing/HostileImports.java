@@ -14,7 +14,7 @@ public final class HostileImports {
     public static List<Target> targets() {
         return List.of(Target.answering("import", input -> {
                     try {
-                        return Reading.of(ImportSourcesTest.imported(Path.of("file"), input)
+                        return Reading.of(ClassifiedImportFilesTest.imported(Path.of("file"), input)
                                 .contains("backends:"));
                     } catch (ConfigurationException refused) {
                         return Reading.refused(

@@ -21,7 +21,7 @@ public final class SmallImports {
     public static String haproxy(String... lines) throws Exception {
         String text = "defaults\n mode http\nbackend shop\n server one shop:80\nbackend api\n server one api:80\n"
                 + String.join("\n", lines);
-        return ImportSourcesTest.imported(Path.of("haproxy.cfg"), text.getBytes(StandardCharsets.UTF_8));
+        return ClassifiedImportFilesTest.imported(Path.of("haproxy.cfg"), text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Imports a listen section at port 80 with a server of its own and these lines. The first one is line 10. */

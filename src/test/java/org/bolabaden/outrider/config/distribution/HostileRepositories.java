@@ -16,7 +16,7 @@ public final class HostileRepositories {
     public static List<Target> targets() {
         return List.of(
                 Target.answering("git-tree", input -> {
-                            Optional<String> fault = GitCommitFiles.of(new String(input, StandardCharsets.UTF_8))
+                            Optional<String> fault = GitTreeListing.of(new String(input, StandardCharsets.UTF_8))
                                     .fault();
                             return fault.map(line -> Reading.refused(List.of(line)))
                                     .orElse(Reading.taken());

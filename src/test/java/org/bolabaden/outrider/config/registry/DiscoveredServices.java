@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
@@ -38,7 +38,7 @@ public final class DiscoveredServices {
     private RouteForwardingPlan.HopKind hopKind = RouteForwardingPlan.HopKind.HEADERS;
     private List<String> allowed = List.of();
     private ReplicaMode copies = ReplicaMode.UNSAID;
-    private InterceptingMiddlewareKind guard = InterceptingMiddlewareKind.NONE;
+    private AuthMiddlewarePresence guard = AuthMiddlewarePresence.NONE;
     private BalanceAlgorithm balance = BalanceAlgorithm.ROUNDROBIN;
 
     private record Node(String name, boolean local, String edge) {}
@@ -97,7 +97,7 @@ public final class DiscoveredServices {
         return this;
     }
 
-    public DiscoveredServices guard(InterceptingMiddlewareKind other) {
+    public DiscoveredServices guard(AuthMiddlewarePresence other) {
         guard = other;
         return this;
     }
@@ -166,8 +166,8 @@ public final class DiscoveredServices {
     public Service build() {
         ServiceName name = new ServiceName(host);
         List<Backend> backends = nodes.stream()
-                .map(node -> NodeTraefikBackend.of(
-                        new NodeTraefikBackend.Asked(
+                .map(node -> TraefikHopBackendFactory.of(
+                        new TraefikHopBackendFactory.Asked(
                                 name,
                                 host,
                                 Optional.of(path),

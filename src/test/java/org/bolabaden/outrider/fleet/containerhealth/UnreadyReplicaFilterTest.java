@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.connectivity.CheckStreak;
+import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
@@ -35,7 +35,7 @@ class UnreadyReplicaFilterTest {
 
     private final Set<BackendId> up = new HashSet<>(Set.of(HERE.id(), THERE.id()));
     private final Set<ServiceName> inTurns = new HashSet<>();
-    private final Map<Endpoint, CheckStreak> ports = new HashMap<>();
+    private final Map<Endpoint, ConsecutiveProbeFailures> ports = new HashMap<>();
     private final UnreadyReplicaFilter gate = new UnreadyReplicaFilter(up::contains, _ -> ports);
     private List<ContainerInTransition> changes = List.of();
     private Instant now = Instant.EPOCH;
@@ -84,7 +84,7 @@ class UnreadyReplicaFilterTest {
     }
 
     private void port(Endpoint port, boolean open) {
-        ports.put(port, ports.getOrDefault(port, CheckStreak.NONE).after(result(open, FailureReason.Kind.REFUSED, 0)));
+        ports.put(port, ports.getOrDefault(port, ConsecutiveProbeFailures.NONE).after(result(open, FailureReason.Kind.REFUSED, 0)));
         follow();
     }
 

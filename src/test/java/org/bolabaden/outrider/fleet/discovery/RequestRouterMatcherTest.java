@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
@@ -87,18 +87,18 @@ class RequestRouterMatcherTest {
                 List.of(Offers.route(SHOP)
                         .with(
                                 EntryPointScheme.HTTP,
-                                new AdvertisedRouter(24, 24, "", HeaderForwardingRequirements.NONE))),
+                                new AdvertisedRouter(24, 24, "", NonProxyProtocolHopConditions.NONE))),
                 List.of(),
                 List.of(),
                 Optional.empty(),
                 Optional.empty());
-        DiscoveredState state = state(directory, Map.of(HERE, redirecting));
+        ConfigWithDiscoveredServices state = state(directory, Map.of(HERE, redirecting));
 
         assertThat(new RequestRouterMatcher(state, List.of(), RequestToExplain.of(SHOP + "/")).taker())
                 .hasValue(new RequestDestination.OfService(new ServiceName(SHOP)));
     }
 
-    private static DiscoveredState state(Path directory, Map<NodeName, NodeRouteAdvertisement> offers)
+    private static ConfigWithDiscoveredServices state(Path directory, Map<NodeName, NodeRouteAdvertisement> offers)
             throws Exception {
         Files.writeString(directory.resolve("watcher.yaml"), "node: node1\ndiscovery: {}\n");
         Files.writeString(directory.resolve("services.yaml"), """

@@ -10,12 +10,12 @@ public final class SimulatedDocker {
 
     private SimulatedDocker() {}
 
-    /** Returns what {@link DockerWatchStage} makes of a list of containers. */
+    /** Returns what {@link DockerContainerWatcher} makes of a list of containers. */
     public static LocalPublishedServices seen(List<Container> running) {
         return OutriderLabels.read(running);
     }
 
-    /** Returns what {@link DockerWatchStage} makes of Docker's list of all containers, if it can inspect none. */
+    /** Returns what {@link DockerContainerWatcher} makes of Docker's list of all containers, if it can inspect none. */
     public static LocalPublishedServices listed(JsonNode all) throws IOException {
         return seen(ContainerListParser.read(all)).with(ContainerStates.read(all, _ -> MissingNode.getInstance()));
     }

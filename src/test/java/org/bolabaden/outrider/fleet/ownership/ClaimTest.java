@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ class ClaimTest {
     private static final Claim OWNER = of(ALDER, "shop", 5).build();
 
     private static Claims listing(Claims claim, String... ranges) {
-        return claim.guard(new Claim.Guard(List.of(ranges), InterceptingMiddlewareKind.NONE, true));
+        return claim.guard(new Claim.Guard(List.of(ranges), AuthMiddlewarePresence.NONE, true));
     }
 
     /** Another application with the owner's rule. */
@@ -97,7 +97,7 @@ class ClaimTest {
         "NONE, NONE, true"
     })
     void aCopyWithALoginIsNoTwinOfOneThatCertainlyHasNone(
-            InterceptingMiddlewareKind one, InterceptingMiddlewareKind other, boolean twins) {
+            AuthMiddlewarePresence one, AuthMiddlewarePresence other, boolean twins) {
         Claim first = of(ALDER, "shop", 5)
                 .guard(new Claim.Guard(List.of(), one, false))
                 .build();

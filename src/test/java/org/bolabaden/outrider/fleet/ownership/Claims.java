@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -99,7 +99,7 @@ public final class Claims {
     }
 
     Claims login() {
-        return guard(new Claim.Guard(List.of(), InterceptingMiddlewareKind.LOGIN, false));
+        return guard(new Claim.Guard(List.of(), AuthMiddlewarePresence.LOGIN, false));
     }
 
     Claims copies(ReplicaMode other) {

@@ -15,7 +15,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
@@ -46,8 +46,8 @@ class HostNameOwnershipRulesPropertiesTest {
                 .path(path)
                 .guard(List.of(
                                 Claim.Guard.NONE,
-                                new Claim.Guard(List.of(), InterceptingMiddlewareKind.LOGIN, false),
-                                new Claim.Guard(List.of("10.0.0.0/8"), InterceptingMiddlewareKind.NONE, true))
+                                new Claim.Guard(List.of(), AuthMiddlewarePresence.LOGIN, false),
+                                new Claim.Guard(List.of("10.0.0.0/8"), AuthMiddlewarePresence.NONE, true))
                         .get(application))
                 .copies(ReplicaMode.values()[random.nextInt(3)]);
         return (random.nextInt(6) == 0 ? claim.gone(LAST_MINUTE) : claim).build();

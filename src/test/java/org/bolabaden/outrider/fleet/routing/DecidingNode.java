@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
@@ -29,8 +29,8 @@ import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.gone.GoneReportJson;
 import org.bolabaden.outrider.fleet.holder.PeerElectionReports;
-import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReportJson;
-import org.bolabaden.outrider.fleet.routing.reports.HolderReportJson;
+import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReportJson;
+import org.bolabaden.outrider.fleet.routing.reports.RouteHolderElectionReportJson;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
@@ -79,7 +79,7 @@ final class DecidingNode {
         this.name = name;
         this.directory = directory;
         this.files = new Configuration(read.settings(), read.registry(read.settings()), now);
-        this.memory = PreviousRoutingState.of(SavedRouting.NONE, files, NodeForwardingSecret.random(), now);
+        this.memory = PreviousRoutingState.of(SavedRouting.NONE, files, NodeToNodeRequestSecret.random(), now);
     }
 
     DecidingNode restarted(RoutingDecision last, Instant now) {
@@ -87,7 +87,7 @@ final class DecidingNode {
     }
 
     DecidingNode restarted(SavedRouting saved, Instant now) {
-        memory = PreviousRoutingState.of(saved, files, NodeForwardingSecret.random(), now);
+        memory = PreviousRoutingState.of(saved, files, NodeToNodeRequestSecret.random(), now);
         heard.clear();
         return this;
     }
@@ -129,15 +129,15 @@ final class DecidingNode {
     /** Takes the other node's report, whose ages have gone through their JSON. */
     DecidingNode hears(LocalRoutingReport report) {
         ObjectNode ages = JsonNodeFactory.instance.objectNode();
-        ClaimAgeReportJson.write(report.ages(), ages);
+        HostOwnershipTimestampReportJson.write(report.ages(), ages);
         heard.put(
                 name.equals(Offers.HERE) ? Offers.OTHER : Offers.HERE,
                 new LocalRoutingReport(
                         report.offers(),
                         report.containers(),
-                        ClaimAgeReportJson.read(ages),
+                        HostOwnershipTimestampReportJson.read(ages),
                         GoneReportJson.of(report.gone()).toReport(),
-                        HolderReportJson.of(report.holders()).toReport()));
+                        RouteHolderElectionReportJson.of(report.holders()).toReport()));
         return this;
     }
 

@@ -20,11 +20,11 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
-import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
+import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.fleet.gone.GoneServicesFile;
 import org.bolabaden.outrider.fleet.routing.names.RequestedHostOrPort;
-import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
+import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
 import org.bolabaden.outrider.fleet.routing.saved.ServicesExpectedAfterRestore;
@@ -151,7 +151,7 @@ class GoneServicesTest {
 
         void restart() throws Exception {
             Path state = Files.createTempDirectory(directory, "state");
-            GoneServiceLedger saved = last.discovered().orElseThrow().saved().gone();
+            FleetGoneServiceNotices saved = last.discovered().orElseThrow().saved().gone();
             GoneServicesFile.write(state, saved);
             assertThat(GoneServicesFile.read(state)).isEqualTo(saved);
             last = node.restarted(last, now).unread().decides(now);
@@ -397,7 +397,7 @@ class GoneServicesTest {
         owner.up = false;
         AdvertisedRoute stopped = Offers.route("shop.example.org").gone(now);
         other.node.hears(
-                new LocalRoutingReport(Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), ClaimAgeReport.NONE));
+                new LocalRoutingReport(Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), HostOwnershipTimestampReport.NONE));
         after(Duration.ofMinutes(9));
         assertThat(other.down()).containsExactly("shop.example.org");
 
@@ -421,7 +421,7 @@ class GoneServicesTest {
         Plan ofProxies = new Plan(1, planned.services(), planned.forwarding(), other.last.planned());
 
         assertThat(ofProxies.services()).containsOnlyKeys(new ServiceName("blog.example.org"));
-        assertThat(DesiredServicesView.of(ofProxies).services()).containsOnlyKeys(new ServiceName("shop.example.org"));
+        assertThat(ExpectedServicesCalculator.of(ofProxies).services()).containsOnlyKeys(new ServiceName("shop.example.org"));
     }
 
     @Test

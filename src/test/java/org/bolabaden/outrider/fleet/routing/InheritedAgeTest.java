@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
-import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
+import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -40,7 +40,7 @@ class InheritedAgeTest {
                 Offers.route("shop.example.org", RULE, "open@docker", 8080, NOW.plusSeconds(60), RULE.length());
         DecidingNode node1 = new DecidingNode(HERE, directory, NOW);
         node1.reads(guarded("shop")).decides(NOW);
-        node1.hears(new LocalRoutingReport(Optional.of(Offers.at("10.8.0.2", rival)), List.of(), ClaimAgeReport.NONE));
+        node1.hears(new LocalRoutingReport(Optional.of(Offers.at("10.8.0.2", rival)), List.of(), HostOwnershipTimestampReport.NONE));
 
         for (int minute = 2; minute < 20; minute++) {
             RoutingDecision decided = node1.reads(guarded("store")).decides(NOW.plusSeconds(60L * minute));

@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.HostNameClaimAge;
+import org.bolabaden.outrider.fleet.discovery.advertised.HostNameOwnershipTimestamp;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
+import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class LostStateTest {
 
     private static final Instant YESTERDAY = NOW.minusSeconds(86_400);
     private static final Instant AN_HOUR_AGO = NOW.minusSeconds(3_600);
-    private static final ClaimAgeReport JUST_BEGUN = new ClaimAgeReport(Optional.of(NOW), List.of());
+    private static final HostOwnershipTimestampReport JUST_BEGUN = new HostOwnershipTimestampReport(Optional.of(NOW), List.of());
     private static final LocalRoutingReport NOTHING_YET =
             new LocalRoutingReport(Optional.empty(), List.of(), JUST_BEGUN);
 
@@ -47,7 +47,7 @@ class LostStateTest {
                 .runs(SITE);
     }
 
-    private static LocalRoutingReport ledger(Instant since, ClaimAgeReport ages) {
+    private static LocalRoutingReport ledger(Instant since, HostOwnershipTimestampReport ages) {
         return new LocalRoutingReport(
                 Optional.of(Offers.at("10.8.0.1", Offers.inTurn(Offers.route("ledger.example.org"), since))),
                 List.of(),
@@ -68,7 +68,7 @@ class LostStateTest {
     @ParameterizedTest
     @CsvSource({"9, true", "11, false"})
     void aNodeKeepsItsAgeUnlessItWasDeadForLongAlsoIfItsFirstAnswerHasNoOffers(int minutesDead, boolean keepsItsAge) {
-        node2.hears(ledger(YESTERDAY, ClaimAgeReport.NONE))
+        node2.hears(ledger(YESTERDAY, HostOwnershipTimestampReport.NONE))
                 .knowsDead(Map.of(HERE, NOW.minusSeconds(60L * minutesDead)))
                 .decides(NOW);
         node2.hears(NOTHING_YET).knowsDead(Map.of()).decides(NOW);
@@ -79,25 +79,25 @@ class LostStateTest {
 
     @Test
     void aNodeThatHasKeptItsStateIsBelieved() {
-        node2.hears(ledger(YESTERDAY, ClaimAgeReport.NONE)).decides(NOW);
+        node2.hears(ledger(YESTERDAY, HostOwnershipTimestampReport.NONE)).decides(NOW);
 
-        assertThat(ledgerSince(node2.hears(ledger(NOW, ClaimAgeReport.NONE)).decides(NOW)))
+        assertThat(ledgerSince(node2.hears(ledger(NOW, HostOwnershipTimestampReport.NONE)).decides(NOW)))
                 .contains(NOW);
     }
 
     @Test
     void aContainerThatComesMuchLaterIsNew() {
         Instant later = NOW.plusSeconds(3_600);
-        node2.hears(ledger(YESTERDAY, ClaimAgeReport.NONE)).decides(NOW);
+        node2.hears(ledger(YESTERDAY, HostOwnershipTimestampReport.NONE)).decides(NOW);
         node2.hears(NOTHING_YET).decides(NOW);
 
-        assertThat(ledgerSince(node2.hears(ledger(later, ClaimAgeReport.NONE)).decides(later)))
+        assertThat(ledgerSince(node2.hears(ledger(later, HostOwnershipTimestampReport.NONE)).decides(later)))
                 .contains(later);
     }
 
     @Test
     void theOffersOfANodeThatAnswersWithoutAnyHoldForTenMinutes() {
-        node2.hears(ledger(YESTERDAY, ClaimAgeReport.NONE)).decides(NOW);
+        node2.hears(ledger(YESTERDAY, HostOwnershipTimestampReport.NONE)).decides(NOW);
         node2.hears(NOTHING_YET).decides(NOW);
 
         assertThat(ledgerSince(node2.decides(NOW.plusSeconds(599)))).isPresent();
@@ -106,7 +106,7 @@ class LostStateTest {
 
     @Test
     void theseTenMinutesBeginAnewWhenItHasToldOffers() {
-        node2.hears(ledger(YESTERDAY, ClaimAgeReport.NONE)).decides(NOW);
+        node2.hears(ledger(YESTERDAY, HostOwnershipTimestampReport.NONE)).decides(NOW);
         node2.hears(NOTHING_YET).decides(NOW);
         node2.hears(ledger(YESTERDAY, JUST_BEGUN)).decides(NOW.plusSeconds(300));
 
@@ -119,19 +119,19 @@ class LostStateTest {
         AdvertisedRoute guarded = Offers.allowing(Offers.route("ledger.example.org"), "10.0.0.0/8");
         AdvertisedRoute stopped = guarded.since(YESTERDAY).gone(NOW);
         LocalRoutingReport node1 =
-                new LocalRoutingReport(Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), ClaimAgeReport.NONE);
+                new LocalRoutingReport(Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), HostOwnershipTimestampReport.NONE);
 
         assertThat(node2.hears(node1).decides(NOW).report().ages().remembered())
-                .extracting(HostNameClaimAge::since)
+                .extracting(HostNameOwnershipTimestamp::since)
                 .containsExactly(YESTERDAY);
     }
 
     @Test
     void aNodeWithStateIgnoresWhatPeersRemember() throws Exception {
         DecidingNode node1 = new DecidingNode(HERE, directory, AN_HOUR_AGO).runs(db("shop", NOW));
-        ClaimAgeReport told = new ClaimAgeReport(
+        HostOwnershipTimestampReport told = new HostOwnershipTimestampReport(
                 Optional.empty(),
-                List.of(new HostNameClaimAge(HERE, db("shop", NOW).key(), YESTERDAY)));
+                List.of(new HostNameOwnershipTimestamp(HERE, db("shop", NOW).key(), YESTERDAY)));
 
         RoutingDecision decided = node1.restarted(node1.decides(NOW), NOW)
                 .besideEarlierRelease()
@@ -143,8 +143,8 @@ class LostStateTest {
 
     @Test
     void aNodeWithoutStateTakesWhatAnEarlierReleaseRemembers() throws Exception {
-        ClaimAgeReport told =
-                new ClaimAgeReport(Optional.empty(), List.of(new HostNameClaimAge(HERE, SITE.key(), YESTERDAY)));
+        HostOwnershipTimestampReport told =
+                new HostOwnershipTimestampReport(Optional.empty(), List.of(new HostNameOwnershipTimestamp(HERE, SITE.key(), YESTERDAY)));
         DecidingNode node1 =
                 new DecidingNode(HERE, directory, NOW).besideEarlierRelease().runs(SITE);
 
@@ -159,7 +159,7 @@ class LostStateTest {
     @Test
     void noAgeIsToldForAPort() {
         LocalRoutingReport node1 =
-                new LocalRoutingReport(Optional.empty(), List.of(db("shop", YESTERDAY)), ClaimAgeReport.NONE);
+                new LocalRoutingReport(Optional.empty(), List.of(db("shop", YESTERDAY)), HostOwnershipTimestampReport.NONE);
 
         assertThat(node2.runs(db("blog", AN_HOUR_AGO))
                         .hears(node1)

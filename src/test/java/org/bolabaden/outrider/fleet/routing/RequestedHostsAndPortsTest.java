@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
+import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -82,7 +82,7 @@ class RequestedHostsAndPortsTest {
         LocalRoutingReport node1 = new LocalRoutingReport(
                 Optional.of(Offers.at("10.8.0.1", Offers.route("shop.example.org"))),
                 List.of(older),
-                ClaimAgeReport.NONE);
+                HostOwnershipTimestampReport.NONE);
 
         List<String> rows = rows(new DecidingNode(OTHER, directory, NOW)
                 .runs(site, db)

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
-import org.bolabaden.outrider.config.registry.MachineAddresses;
+import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.ApiConnection.Address;
@@ -292,7 +292,7 @@ class ApiRouterInstallerTest {
 
     @Test
     void noAddressLeadsToAnotherMachine() {
-        ApiAddresses candidates = ApiAddresses.of(URI.create("https://192.0.2.1"), MachineAddresses.read());
+        ApiAddresses candidates = ApiAddresses.of(URI.create("https://192.0.2.1"), LocalInterfaceAddresses.read());
 
         assertThat(candidates.direct())
                 .extracting(address -> address.url().toString())

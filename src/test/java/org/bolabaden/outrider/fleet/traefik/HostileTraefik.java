@@ -42,7 +42,7 @@ public final class HostileTraefik {
         return List.of(
                 Target.answering(
                                 "traefik-metrics",
-                                input -> Reading.of(!TraefikCounters.read(text(input))
+                                input -> Reading.of(!TraefikServiceCounters.read(text(input))
                                         .services()
                                         .isEmpty()))
                         .by(new LinesGrammar(0, "\"")),

@@ -15,7 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
 import org.bolabaden.outrider.apply.traefik.Renderings;
-import org.bolabaden.outrider.apply.traefik.TraefikSnapshotRouterPlanner;
+import org.bolabaden.outrider.apply.traefik.PolledTraefikRouterPlanProvider;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -60,7 +60,7 @@ class TraefikPollerTest {
             NodeSettings settings = new ConfigurationDirectory(directory, Map.of()).settings();
             Configuration configuration = new Configuration(settings, Registry.EMPTY, Instant.EPOCH);
             List<TraefikConfig> discovered = new CopyOnWriteArrayList<>();
-            TraefikSnapshotRouterPlanner planner = TraefikSnapshotRouterPlanner.following(
+            PolledTraefikRouterPlanProvider planner = PolledTraefikRouterPlanProvider.following(
                     new ApiHealth(event -> {}), () -> settings, () -> {}, event -> {});
             try (TraefikPoller poller = new TraefikPoller(
                     () -> configuration,

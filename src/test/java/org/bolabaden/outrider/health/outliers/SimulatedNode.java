@@ -11,7 +11,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -48,7 +48,7 @@ final class SimulatedNode {
         this.byProxy = byProxy;
         DiscoveredServices shop = DiscoveredServices.of(SHOP)
                 .by(byProxy ? RouteForwardingPlan.HopKind.PROXY : RouteForwardingPlan.HopKind.HEADERS)
-                .guard(asked ? InterceptingMiddlewareKind.NONE : InterceptingMiddlewareKind.LOGIN);
+                .guard(asked ? AuthMiddlewarePresence.NONE : AuthMiddlewarePresence.LOGIN);
         for (int node = 0; node < nodes; node++) {
             String edge = "https://10.8.0." + (node + 1);
             shop = node == number ? shop.here("node" + node, edge) : shop.at("node" + node, edge);

@@ -31,7 +31,7 @@ public record SimulatedOutliers(OutlierStage stage) {
                         Map::of,
                         Optional::empty,
                         Set::of,
-                        new SaturatedCopies(Map::of, _ -> {}),
+                        new SaturatedBackendAnnouncements(Map::of, _ -> {}),
                         prober),
                 replan,
                 events));

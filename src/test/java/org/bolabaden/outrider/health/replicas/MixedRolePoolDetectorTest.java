@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
@@ -35,7 +35,7 @@ class MixedRolePoolDetectorTest {
 
     private final ProbeEngine engine = ProbeEngine.start(
             new ProbeSettings(
-                    8, "outrider/test", () -> null, _ -> true, new NodeName("cedar"), AllowedAddressPolicy.ANY),
+                    8, "outrider/test", () -> null, _ -> true, new NodeName("cedar"), OutboundAddressPolicy.ANY),
             (_, _) -> Duration.ofMinutes(1),
             _ -> {});
     private final List<Backend> asked = new ArrayList<>();
@@ -90,7 +90,7 @@ class MixedRolePoolDetectorTest {
 
             write("redis-main", "port: 6379, " + line, replica.port(), primary.port());
             assertThat(afterChecks(Duration.ZERO)).isEmpty();
-            assertThat(RedisPoolHeuristics.warnings(registry)).isEmpty();
+            assertThat(LikelyRedisPoolDetector.warnings(registry)).isEmpty();
         }
     }
 
@@ -105,7 +105,7 @@ class MixedRolePoolDetectorTest {
             }
 
             assertThat(asked).hasSize(4);
-            assertThat(RedisPoolHeuristics.warnings(registry)).isEmpty();
+            assertThat(LikelyRedisPoolDetector.warnings(registry)).isEmpty();
         }
     }
 
@@ -116,8 +116,8 @@ class MixedRolePoolDetectorTest {
         write(name, "port: " + port, 7001, 7002);
 
         assertThat(registry.services().values())
-                .allMatch(service -> RedisPoolHeuristics.askable(service).isEmpty());
-        assertThat(RedisPoolHeuristics.warnings(registry))
+                .allMatch(service -> LikelyRedisPoolDetector.askable(service).isEmpty());
+        assertThat(LikelyRedisPoolDetector.warnings(registry))
                 .hasSize(warnings)
                 .allMatch(line -> line.contains("primary: "));
     }

@@ -17,7 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -51,7 +51,7 @@ final class FollowingStage implements AutoCloseable {
         stage = new PrimaryTrackingStage(
                 connector,
                 state,
-                AllowedAddressPolicy.ANY,
+                OutboundAddressPolicy.ANY,
                 () -> tell(watcher),
                 event -> told.add(new Told(Instant.now(), event)),
                 Clock.systemUTC());

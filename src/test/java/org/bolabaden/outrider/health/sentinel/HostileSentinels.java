@@ -16,7 +16,7 @@ import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.health.sentinel.replies.AttachedReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
-import org.bolabaden.outrider.health.sentinel.replies.ReplicaInfo;
+import org.bolabaden.outrider.health.sentinel.replies.ReplicaInfoReply;
 import org.bolabaden.outrider.health.sentinel.replies.ReplyParser;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEventParser;
@@ -66,7 +66,7 @@ public final class HostileSentinels {
             several.add(ReplyParser.pairs(words.subList(from, Math.min(words.size(), from + 10))));
         }
         int others = ReplyParser.others(several).size();
-        boolean replication = ReplicaInfo.parse(text).isPresent()
+        boolean replication = ReplicaInfoReply.parse(text).isPresent()
                 || !AttachedReplicas.parse(text).addresses().isEmpty();
         Optional<SentinelMasterReply> master =
                 ReplyParser.master(ReplyParser.pairs(words), words.subList(0, Math.min(2, words.size())));

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.health.sentinel.decision.FailoverFixture;
-import org.bolabaden.outrider.health.sentinel.replies.PrimaryServerInfo;
-import org.bolabaden.outrider.health.sentinel.replies.ServerInfo;
+import org.bolabaden.outrider.health.sentinel.replies.PrimarySettingsAndState;
+import org.bolabaden.outrider.health.sentinel.replies.RedisInfoReply;
 import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.Test;
 
@@ -18,8 +18,8 @@ class RedisDataLossDetectorTest {
     private final RedisDataLossDetector watch = new RedisDataLossDetector();
 
     private List<String> look(String runId, long keys, boolean appendOnly, Optional<Boolean> snapshots) {
-        PrimaryServerInfo facts =
-                PrimaryServerInfo.NONE.withSnapshots(snapshots).withInfo(new ServerInfo(runId, keys, appendOnly));
+        PrimarySettingsAndState facts =
+                PrimarySettingsAndState.NONE.withSnapshots(snapshots).withInfo(new RedisInfoReply(runId, keys, appendOnly));
         return watch
                 .look(
                         new PrimaryTracker.Snapshot(Map.of(SERVICE, scene.follower())),
@@ -80,7 +80,7 @@ class RedisDataLossDetectorTest {
         String info =
                 "# Server\r\nrun_id:abc\r\nloading:%d\r\naof_enabled:1\r\ndb0:keys=2,expires=0\r\ndb9:keys=5,expires=1\r\n";
 
-        assertThat(ServerInfo.parse(info.formatted(0))).contains(new ServerInfo("abc", 7, true));
-        assertThat(ServerInfo.parse(info.formatted(1))).isEmpty();
+        assertThat(RedisInfoReply.parse(info.formatted(0))).contains(new RedisInfoReply("abc", 7, true));
+        assertThat(RedisInfoReply.parse(info.formatted(1))).isEmpty();
     }
 }

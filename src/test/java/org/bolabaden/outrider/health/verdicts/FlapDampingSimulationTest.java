@@ -49,7 +49,7 @@ class FlapDampingSimulationTest {
                     tally::count,
                     new NobodyElsewhere(),
                     ReducedCheckFrequencyPolicy.CLOSE,
-                    BusyBackendChecks.NONE);
+                    BusyOrDeadProber.NONE);
             board.replace(List.of(backend));
         }
 

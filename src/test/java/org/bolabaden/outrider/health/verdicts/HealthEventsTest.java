@@ -33,7 +33,7 @@ class HealthEventsTest {
             change -> events.of(change).ifPresent(told::add),
             new NobodyElsewhere(),
             ReducedCheckFrequencyPolicy.CLOSE,
-            BusyBackendChecks.NONE);
+            BusyOrDeadProber.NONE);
 
     HealthEventsTest() {
         board.replace(List.of(BACKEND));

@@ -46,7 +46,7 @@ class NeverPassedTest {
             changes::add,
             new NobodyElsewhere(),
             ReducedCheckFrequencyPolicy.CLOSE,
-            BusyBackendChecks.NONE);
+            BusyOrDeadProber.NONE);
 
     private static Backend asked(Backend backend, String path) {
         Check check = new Check.Http(

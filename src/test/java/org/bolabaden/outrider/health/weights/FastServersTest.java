@@ -56,8 +56,8 @@ class FastServersTest {
 
     @Test
     void aCanaryGetsLessThanTwiceItsShareWhileTheOthersFail() {
-        PoolMember failing =
-                new PoolMember(id("old"), 95, false, false, Optional.empty(), 50, 50, ResponseTimes.NONE, 0);
+        ServerTrafficSample failing =
+                new ServerTrafficSample(id("old"), 95, false, false, Optional.empty(), 50, 50, ResponseTimes.NONE, 0);
 
         double left = 0.95
                 * aMinuteOf(failing, server("new", 5, 40))
@@ -72,8 +72,8 @@ class FastServersTest {
         return TestBackends.peer("shop", name, 80).id();
     }
 
-    private static PoolMember server(String name, int weight, int millis) {
-        return new PoolMember(
+    private static ServerTrafficSample server(String name, int weight, int millis) {
+        return new ServerTrafficSample(
                 id(name),
                 weight,
                 false,
@@ -85,7 +85,7 @@ class FastServersTest {
                 0);
     }
 
-    private Map<BackendId, ReducedWeight> aMinuteOf(PoolMember... eachSecond) {
+    private Map<BackendId, ReducedWeight> aMinuteOf(ServerTrafficSample... eachSecond) {
         PoolWeightAdjustments last = PoolWeightAdjustments.NONE;
         for (int second = 0; second < 60; second++) {
             last = controller.step(

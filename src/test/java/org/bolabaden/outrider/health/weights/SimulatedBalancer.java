@@ -35,11 +35,11 @@ final class SimulatedBalancer {
             id = TestBackends.peer("shop", "node" + number, 80).id();
         }
 
-        PoolMember news(boolean local, boolean tellsWaiting) {
+        ServerTrafficSample news(boolean local, boolean tellsWaiting) {
             ResponseTimeMovingAverage now =
                     new ResponseTimeMovingAverage(responses, 0, Math.ceilDiv(sum, Math.clamp(responses, 1, 512)));
             ResponseTimes times = now.since(read, 0, 1);
-            PoolMember news = new PoolMember(
+            ServerTrafficSample news = new ServerTrafficSample(
                     id,
                     100,
                     local,
@@ -95,7 +95,7 @@ final class SimulatedBalancer {
     PoolWeightAdjustments step(Duration elapsed) {
         boolean prompt = elapsed.toSeconds() < 2;
         PoolWeightAdjustments before = decided;
-        List<PoolMember> news = servers.stream()
+        List<ServerTrafficSample> news = servers.stream()
                 .map(server -> server.news(firstIsLocal && server == servers.getFirst(), prompt))
                 .toList();
         decided = controller.step(news, DEFAULTS, LocalQueueingEvidence.UNWATCHED, elapsed, Duration.ZERO);

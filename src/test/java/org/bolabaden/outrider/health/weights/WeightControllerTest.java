@@ -121,8 +121,8 @@ class WeightControllerTest {
         assertThat(run.failed()).isZero();
     }
 
-    private static PoolMember hundred(BackendId id, double seconds, int failed, int rejected) {
-        return new PoolMember(
+    private static ServerTrafficSample hundred(BackendId id, double seconds, int failed, int rejected) {
+        return new ServerTrafficSample(
                 id,
                 100,
                 false,
@@ -134,7 +134,7 @@ class WeightControllerTest {
                 0);
     }
 
-    private static Map<BackendId, ReducedWeight> afterAMinute(WeightController.Rules rules, PoolMember... eachSecond) {
+    private static Map<BackendId, ReducedWeight> afterAMinute(WeightController.Rules rules, ServerTrafficSample... eachSecond) {
         WeightController controller = new WeightController();
         return Stream.generate(() -> controller.step(
                         List.of(eachSecond),
@@ -159,7 +159,7 @@ class WeightControllerTest {
 
     @Test
     void whatIsSwitchedOffCostsNoWeight() {
-        PoolMember well = hundred(TWO, 0.05, 0, 0);
+        ServerTrafficSample well = hundred(TWO, 0.05, 0, 0);
 
         assertThat(afterAMinute(new WeightController.Rules(Optional.empty(), true), hundred(ONE, 0.5, 0, 0), well))
                 .isEmpty();

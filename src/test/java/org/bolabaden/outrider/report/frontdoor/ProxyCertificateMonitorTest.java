@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
-import org.bolabaden.outrider.apply.certificates.FleetCertificates;
+import org.bolabaden.outrider.apply.certificates.FleetCertificateRepository;
 import org.bolabaden.outrider.apply.certificates.TestAuthority;
-import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.checks.Check;
@@ -71,7 +71,7 @@ class ProxyCertificateMonitorTest {
             new ProxyCertificateInventory(new NoFleet(), _ -> {}, InstantSource.system());
     private final ProbeEngine engine = ProbeEngine.start(
             new ProbeSettings(
-                    8, "outrider/test", () -> null, _ -> true, new NodeName("alder"), AllowedAddressPolicy.ANY),
+                    8, "outrider/test", () -> null, _ -> true, new NodeName("alder"), OutboundAddressPolicy.ANY),
             (_, _) -> PATIENCE,
             _ -> {});
     private long now;
@@ -91,7 +91,7 @@ class ProxyCertificateMonitorTest {
                     (backends, _) -> rechecked.addAll(backends))));
 
     /** The fleet of a node without {@code certificates:}. */
-    private static final class NoFleet implements FleetCertificates {
+    private static final class NoFleet implements FleetCertificateRepository {
         @Override
         public List<CertificateWithKey> held() {
             return List.of();
@@ -123,9 +123,9 @@ class ProxyCertificateMonitorTest {
         engine.close();
     }
 
-    private Optional<PresentedChain> handshake(Target target) {
+    private Optional<PresentedCertificateChain> handshake(Target target) {
         asked.add(target);
-        return PresentedChain.at(answering.orElse(target.address()), target.host());
+        return PresentedCertificateChain.at(answering.orElse(target.address()), target.host());
     }
 
     private static TestingHttpServer showing(TestAuthority.Issued issued) throws Exception {

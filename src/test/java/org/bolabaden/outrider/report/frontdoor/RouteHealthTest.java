@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.BackendEntryPointReporter;
+import org.bolabaden.outrider.apply.haproxy.BackendBindsAndTrafficReader;
 import org.bolabaden.outrider.health.outliers.SiteWideErrorRate;
 import org.bolabaden.outrider.report.frontdoor.ProxyRoute.Trait;
 import org.bolabaden.outrider.report.frontdoor.SiteProbeResult.Kind;
@@ -34,7 +34,7 @@ class RouteHealthTest {
                     new Endpoint("172.17.0.9", 80), false, PAGE.host(), "/")
             .direct(true);
     private static final ProxyRoute OWN = SHOP.endingAt(
-            new ApplicationProbeTargets("shop@docker", List.of(AT_CONTAINER), List.of(), Optional.empty()));
+            new RouteUpstreamProbeTargets("shop@docker", List.of(AT_CONTAINER), List.of(), Optional.empty()));
     private static final SiteProbeResult NO_DATABASE = answer(500, "no database");
     private static final SiteProbeResult LOGIN = answer(401, "");
     private static final Optional<SiteWideErrorRate> ALL_FAIL =
@@ -60,7 +60,7 @@ class RouteHealthTest {
     private List<Result> run(int seconds, SiteProbeResult ofProxy, SiteProbeResult ofContainer) {
         List<Result> results = new ArrayList<>();
         for (int second = 0; second < seconds; second++) {
-            new IdleProbeSchedule(List.of(record)).repeat(now);
+            new PeriodicProbeSchedule(List.of(record)).repeat(now);
             record.next(now).ifPresent(visit -> {
                 requests++;
                 sent.add(visit);
@@ -331,14 +331,14 @@ class RouteHealthTest {
         for (int turn = 1; turn <= 4; turn++) {
             record.visitors()
                     .carry(
-                            new BackendEntryPointReporter.Bytes(
+                            new BackendBindsAndTrafficReader.Bytes(
                                     1 + turn * newSessions, turn * 20, sentBefore + turn * sends),
                             now);
             run(3, taken);
         }
 
         assertThat(run(100, taken)).as(server).containsOnly(expected);
-        record.visitors().carry(new BackendEntryPointReporter.Bytes(9, 999, 999), now);
+        record.visitors().carry(new BackendBindsAndTrafficReader.Bytes(9, 999, 999), now);
         assertThat(run(1, taken)).containsOnly(Result.ANSWERED);
         assertThat(record.isAtRest(now)).isTrue();
     }
@@ -430,7 +430,7 @@ class RouteHealthTest {
     private List<Result> runAll(List<RouteHealth> all, ProbeRetryRateLimit pace, int seconds, SiteProbeResult answer) {
         List<Result> results = List.of();
         for (int second = 0; second < seconds; second++) {
-            new IdleProbeSchedule(all).repeat(now);
+            new PeriodicProbeSchedule(all).repeat(now);
             pace.admit(all, now)
                     .forEach(way -> way.next(now).ifPresent(visit -> {
                         requests++;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.haproxy.BackendEntryPointReporter;
+import org.bolabaden.outrider.apply.haproxy.BackendBindsAndTrafficReader;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -37,7 +37,7 @@ public final class SimulatedWays {
      */
     public List<RouteHealthObservation> watch(
             PlanToApply update, TraefikConfig labels, TraefikConfig loaded, BiPredicate<String, String> answers) {
-        List<ProxyRoute> ways = ProxyRoutes.of(update, Optional.of(traefik(update, labels, loaded)), haproxy(update));
+        List<ProxyRoute> ways = ProxyRouteFinder.of(update, Optional.of(traefik(update, labels, loaded)), haproxy(update));
         records.keySet().retainAll(ways.stream().map(ProxyRoute::key).toList());
         ways.forEach(way -> records.computeIfAbsent(way.key(), _ -> new RouteHealth(way, now))
                 .follow(way, now));
@@ -95,7 +95,7 @@ public final class SimulatedWays {
                 List.of());
     }
 
-    private static Optional<BackendEntryPointReporter.Reading> haproxy(PlanToApply update) {
+    private static Optional<BackendBindsAndTrafficReader.Reading> haproxy(PlanToApply update) {
         Map<ServiceName, String> backends = update.plan().services().values().stream()
                 .map(ServicePlan::service)
                 .filter(service -> service.section() == ServicesYamlSection.TCP)
@@ -105,6 +105,6 @@ public final class SimulatedWays {
                 .settings()
                 .haproxy()
                 .socket()
-                .map(_ -> new BackendEntryPointReporter.Reading(1, backends, Map.of()));
+                .map(_ -> new BackendBindsAndTrafficReader.Reading(1, backends, Map.of()));
     }
 }

@@ -28,11 +28,11 @@ class TlsHandshakeProberTest {
     private static final Endpoint TRAEFIK = new Endpoint("127.0.0.1", 443);
     private static final Endpoint HAPROXY = new Endpoint("127.0.0.1", 8443);
 
-    private static PresentedChain wildcard;
-    private static PresentedChain renewed;
-    private static PresentedChain ofShop;
+    private static PresentedCertificateChain wildcard;
+    private static PresentedCertificateChain renewed;
+    private static PresentedCertificateChain ofShop;
 
-    private final Map<Target, PresentedChain> shown = new HashMap<>();
+    private final Map<Target, PresentedCertificateChain> shown = new HashMap<>();
     private final List<Target> asked = new ArrayList<>();
     private long now;
     private final TraefikProbeRateLimiter budget = new TraefikProbeRateLimiter(() -> now);
@@ -41,13 +41,13 @@ class TlsHandshakeProberTest {
     @BeforeAll
     static void issue(@TempDir Path directory) throws Exception {
         TestAuthority authority = new TestAuthority(directory.resolve("ca"));
-        wildcard = new PresentedChain(authority.issue("*.example.org").keyed().chain());
-        renewed = new PresentedChain(authority.issue("*.example.org").keyed().chain());
-        ofShop = new PresentedChain(authority.issue("shop.example.org").keyed().chain());
+        wildcard = new PresentedCertificateChain(authority.issue("*.example.org").keyed().chain());
+        renewed = new PresentedCertificateChain(authority.issue("*.example.org").keyed().chain());
+        ofShop = new PresentedCertificateChain(authority.issue("shop.example.org").keyed().chain());
     }
 
     /** A target without a chain hangs until the handshake's timeout. */
-    private Optional<PresentedChain> handshake(Target target) {
+    private Optional<PresentedCertificateChain> handshake(Target target) {
         asked.add(target);
         if (!shown.containsKey(target)) {
             now += Duration.ofSeconds(2).toNanos();
@@ -61,7 +61,7 @@ class TlsHandshakeProberTest {
                 .toList();
     }
 
-    private void serve(List<Target> targets, PresentedChain chain) {
+    private void serve(List<Target> targets, PresentedCertificateChain chain) {
         targets.forEach(target -> shown.put(target, chain));
     }
 

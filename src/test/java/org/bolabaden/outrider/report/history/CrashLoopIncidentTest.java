@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.report.verdict.CrashLoops;
-import org.bolabaden.outrider.report.verdict.RedeployAlertGrace;
+import org.bolabaden.outrider.report.verdict.RedeployAlertSuppression;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -32,7 +32,7 @@ class CrashLoopIncidentTest {
             Verdict verdict =
                     new Verdict(condition, "", down ? List.of(crash) : List.of(), Map.of("wiki", condition), Map.of());
             loops = loops.after(verdict, now);
-            ended.addAll(open.see(loops.addedTo(verdict).causes(), RedeployAlertGrace.NONE, now));
+            ended.addAll(open.see(loops.addedTo(verdict).causes(), RedeployAlertSuppression.NONE, now));
         }
 
         assertThat(Incident.withoutCrashesOfLoops(ended))

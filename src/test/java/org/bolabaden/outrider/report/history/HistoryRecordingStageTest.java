@@ -19,7 +19,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
-import org.bolabaden.outrider.report.verdict.RedeployAlertGrace;
+import org.bolabaden.outrider.report.verdict.RedeployAlertSuppression;
 import org.bolabaden.outrider.report.verdict.StartupAndMaintenanceDiagnostics;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -161,8 +161,8 @@ class HistoryRecordingStageTest {
                 StartupAndMaintenanceDiagnostics.waiting("http.cfg", "http.cfg is being checked", "why", now),
                 Cause.ofConfiguration(CauseKind.DNS, "", "the records are not right", "why", "next", now));
 
-        open.see(causes, RedeployAlertGrace.NONE, now);
-        open.see(causes, RedeployAlertGrace.NONE, now.plusSeconds(60));
+        open.see(causes, RedeployAlertSuppression.NONE, now);
+        open.see(causes, RedeployAlertSuppression.NONE, now.plusSeconds(60));
 
         assertThat(open.lasting()).extracting(Incident::kind).containsExactly("dns");
     }
@@ -283,7 +283,7 @@ class HistoryRecordingStageTest {
     void aFaultThatAnUpdateWouldCauseIsAnIncidentOnlyIfItLasts() {
         Instant began = Instant.EPOCH;
         List<Cause> copy = List.of(Cause.ofService(CauseKind.BACKEND, "shop", "a copy is down", "", "", began));
-        RedeployAlertGrace grace = new RedeployAlertGrace(Set.of("shop"), Set.of("shop"), Set.of("backend shop"));
+        RedeployAlertSuppression grace = new RedeployAlertSuppression(Set.of("shop"), Set.of("shop"), Set.of("backend shop"));
         OpenIncidents open = new OpenIncidents(List.of(), began, began);
 
         open.see(copy, grace, began);

@@ -17,16 +17,16 @@ final class Heard {
     private final NotificationTracker digest;
     private Instant now = START;
 
-    Heard(ReceiverRules rules) {
+    Heard(ReceiverEventFilter rules) {
         digest = new NotificationTracker("node1", rules, START);
     }
 
-    static ReceiverRules rules() {
-        return new ReceiverRules("phone", Selection.DEFAULT, Pace.WEBHOOK, false);
+    static ReceiverEventFilter rules() {
+        return new ReceiverEventFilter("phone", Selection.DEFAULT, Pace.WEBHOOK, false);
     }
 
-    static ReceiverRules rules(Event.Level level, Set<String> events, Set<String> services) {
-        return new ReceiverRules(
+    static ReceiverEventFilter rules(Event.Level level, Set<String> events, Set<String> services) {
+        return new ReceiverEventFilter(
                 "phone",
                 new Selection(
                         level, events, services.stream().map(ServiceName::new).collect(Collectors.toSet())),

@@ -83,8 +83,8 @@ class NotificationTrackerPropertyTest {
         return FaultKey.of(event);
     }
 
-    private static ReceiverRules rules(int mostPerHour) {
-        return new ReceiverRules(
+    private static ReceiverEventFilter rules(int mostPerHour) {
+        return new ReceiverEventFilter(
                 "phone",
                 Selection.DEFAULT,
                 new Pace(Duration.ZERO, Duration.ofSeconds(10), Duration.ofMinutes(5), mostPerHour),

@@ -159,7 +159,7 @@ class NotificationTrackerTest {
 
     @Test
     void withoutRepetitionItIsNot() {
-        Heard quiet = new Heard(new ReceiverRules(
+        Heard quiet = new Heard(new ReceiverEventFilter(
                 "phone", Selection.DEFAULT, new Pace(Duration.ZERO, Duration.ofSeconds(10), Duration.ZERO, 20), false));
         quiet.hears(down("web", "node1:80")).next();
 
@@ -267,7 +267,7 @@ class NotificationTrackerTest {
 
     @Test
     void beyondTheLimitOneMessageTellsTheSum() {
-        Heard strict = new Heard(new ReceiverRules(
+        Heard strict = new Heard(new ReceiverEventFilter(
                 "phone", Selection.DEFAULT, new Pace(Duration.ZERO, Duration.ofSeconds(10), Duration.ZERO, 4), false));
         strict.hears(down("web", "node1:80")).next();
         strict.hears(down("web", "node2:80")).next();

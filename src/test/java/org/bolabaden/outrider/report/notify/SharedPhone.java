@@ -45,20 +45,20 @@ final class SharedPhone {
         boolean shares = true;
 
         Condition own = Condition.WELL;
-        private final PeerSendOrderCoordinator turn;
+        private final NotificationTurnCoordinator turn;
         private NotificationTracker tracker;
         private List<Cause> causes = List.of();
         private Map<String, AlertDeliveryReport> heard = Map.of();
 
         Node(String name) {
             this.name = name;
-            turn = new PeerSendOrderCoordinator(name);
+            turn = new NotificationTurnCoordinator(name);
             restart();
         }
 
         void restart() {
             tracker = new NotificationTracker(
-                    name, new ReceiverRules("phone", NotificationReceiver.Selection.DEFAULT, pace, true), now());
+                    name, new ReceiverEventFilter("phone", NotificationReceiver.Selection.DEFAULT, pace, true), now());
             tracker.resume(causes, now());
             runs = true;
         }
@@ -87,7 +87,7 @@ final class SharedPhone {
                     causes,
                     Map.of("wiki", Condition.WELL, "shop", Condition.WELL),
                     nodes.stream().collect(Collectors.toMap(node -> node.name, node -> node.own)));
-            var _ = tracker.judged(new ActiveAlarms(verdict, _ -> false, crashed), now());
+            var _ = tracker.judged(new FiringAlerts(verdict, _ -> false, crashed), now());
             tracker.compare(heard.values(), now());
             // A node that does not reach the phone hangs in its attempt, and stays announced.
             if (turn.take(tracker.due(now()), heard, now()) && reachesThePhone) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.report.verdict.CrashLoops;
-import org.bolabaden.outrider.report.verdict.RedeployAlertGrace;
+import org.bolabaden.outrider.report.verdict.RedeployAlertSuppression;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -67,7 +67,7 @@ class VerdictMessagesTest {
             loops = loops.after(verdict, heard.now());
             Verdict published = loops.addedTo(verdict);
             headlines.add(published.headline());
-            var _ = heard.digest().judged(new ActiveAlarms(published, muted::contains), heard.now());
+            var _ = heard.digest().judged(new FiringAlerts(published, muted::contains), heard.now());
             heard.told().ifPresent(sent::add);
             heard.after(1);
         }
@@ -113,7 +113,7 @@ class VerdictMessagesTest {
                 well.nodes(),
                 List.of("wiki"),
                 Set.of(),
-                RedeployAlertGrace.NONE);
+                RedeployAlertSuppression.NONE);
     }
 
     @Test
@@ -318,7 +318,7 @@ class VerdictMessagesTest {
         VerdictInput facts =
                 facts(birch, List.of(), twin("shop", onAlder, shopOnBirch), twin("wiki", onAlder, wikiOnBirch));
         Verdict verdict = Verdict.of(facts);
-        return verdict.allowing(RedeployAlertGrace.of(facts, verdict, Set.of("shop", "wiki"), Set.of("shop", "wiki")));
+        return verdict.allowing(RedeployAlertSuppression.of(facts, verdict, Set.of("shop", "wiki"), Set.of("shop", "wiki")));
     }
 
     private static VerdictInput.OfService twin(String name, boolean onAlder, boolean onBirch) {

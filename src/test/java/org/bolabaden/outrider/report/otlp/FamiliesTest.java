@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class FamiliesTest {
-    private static final SharedMetricMetadata FRAME =
-            new SharedMetricMetadata(Resource.getDefault(), InstrumentationScopeInfo.create("test"), 1, 2);
+    private static final MetricBatchMetadata FRAME =
+            new MetricBatchMetadata(Resource.getDefault(), InstrumentationScopeInfo.create("test"), 1, 2);
 
     @Test
     void aSourcesFamiliesAreGaugesAndSumsWithTheirLabels() {

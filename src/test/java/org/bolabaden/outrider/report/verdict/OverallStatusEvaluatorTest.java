@@ -19,7 +19,7 @@ import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.names.RequestedHostOrPort;
 import org.bolabaden.outrider.fleet.routing.names.RequestedHostsAndPorts;
-import org.bolabaden.outrider.fleet.traefik.PlannedExtraProxyFiles;
+import org.bolabaden.outrider.fleet.traefik.PlannedRouterCaAndDrainFiles;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
@@ -126,7 +126,7 @@ class OverallStatusEvaluatorTest {
                 Map.of(),
                 PLAN.forwarding(),
                 new PlannedRouting(
-                        names, List.of(), List.of(), PlannedExtraProxyFiles.NONE, false, false, GoneServices.NONE));
+                        names, List.of(), List.of(), PlannedRouterCaAndDrainFiles.NONE, false, false, GoneServices.NONE));
 
         Verdict verdict = judge(state(plan, way("on.alder", Result.FAILED)));
 

@@ -39,7 +39,7 @@ class VerdictTest {
                 false,
                 NOW,
                 "tls:untrusted",
-                Optional.of(InfrastructureCheckFailure.UNTRUSTED_CERTIFICATE));
+                Optional.of(NonBackendCheckFailure.UNTRUSTED_CERTIFICATE));
     }
 
     private static VerdictInput.OfService site(String name, VerdictInput.OfBackend... backends) {
@@ -373,7 +373,7 @@ class VerdictTest {
                 false,
                 NOW,
                 "response_timeout",
-                Optional.of(InfrastructureCheckFailure.SLOW_TRAEFIK));
+                Optional.of(NonBackendCheckFailure.SLOW_TRAEFIK));
 
         Verdict serving = withSlowTraefik(site("www", on("b", Status.UP)));
         Verdict takenOut = withSlowTraefik(site("www", on("a", Status.UP), out), site("shop", on("a", Status.UP), out));

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
+import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
 import org.bolabaden.outrider.fleet.gone.MissingServiceNotice;
 import org.bolabaden.outrider.fleet.gone.StoredRouteClaimKey;
-import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
+import org.bolabaden.outrider.fleet.holder.StoredRouteHolders;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -510,9 +510,9 @@ class HoldersTest {
                 SavedRouting.NONE.routes(),
                 SavedRouting.NONE.containers(),
                 SavedRouting.NONE.owners(),
-                new GoneServiceLedger(Map.of(restored.name, List.of(awaited)), List.of()),
+                new FleetGoneServiceNotices(Map.of(restored.name, List.of(awaited)), List.of()),
                 SavedRouting.NONE.labels(),
-                RouteHolderLedger.UNSAVED);
+                StoredRouteHolders.UNSAVED);
         restored.startOutrider();
 
         up(2, "blog", SINGLE);

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
 import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -35,12 +35,12 @@ import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
 import org.bolabaden.outrider.fleet.holder.PeerElectionReports;
 import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
-import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
+import org.bolabaden.outrider.fleet.holder.StoredRouteHolders;
 import org.bolabaden.outrider.fleet.holder.RouteHolderRecord;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
-import org.bolabaden.outrider.fleet.routing.CopyHealthSource;
+import org.bolabaden.outrider.fleet.routing.ActiveCopyEligibilityEvaluator;
 import org.bolabaden.outrider.fleet.routing.FleetRouting;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
 import org.bolabaden.outrider.fleet.routing.PreviousRoutingState;
@@ -85,17 +85,17 @@ final class HostOutrider {
         }
         dead = new TreeMap<>(saved.owners().dead());
         decide(
-                PreviousRoutingState.of(saved, host.files, new NodeForwardingSecret("0".repeat(32)), host.now()),
+                PreviousRoutingState.of(saved, host.files, new NodeToNodeRequestSecret("0".repeat(32)), host.now()),
                 Map.of());
         host.lostState = false;
     }
 
     /** Returns the state as a release without holders has it. */
     static SavedRouting withoutHolders(SavedRouting saved) {
-        return withHolders(saved, RouteHolderLedger.UNSAVED);
+        return withHolders(saved, StoredRouteHolders.UNSAVED);
     }
 
-    private static RouteHolderLedger withoutRefusals(RouteHolderLedger ledger) {
+    private static StoredRouteHolders withoutRefusals(StoredRouteHolders ledger) {
         Map<PortOrHostName, RouteHolderRecord> all = new TreeMap<>(ledger.holders());
         all.replaceAll((place, one) -> new RouteHolderRecord(
                 place,
@@ -107,11 +107,11 @@ final class HostOutrider {
                 Set.of(),
                 one.names(),
                 one.turn()));
-        return new RouteHolderLedger(
+        return new StoredRouteHolders(
                 ledger.knowledge(), ledger.waits(), all, List.of(), ledger.ranks(), ledger.addresses());
     }
 
-    static SavedRouting withHolders(SavedRouting saved, RouteHolderLedger holders) {
+    static SavedRouting withHolders(SavedRouting saved, StoredRouteHolders holders) {
         return new SavedRouting(
                 saved.routes(), saved.containers(), saved.owners(), saved.gone(), saved.labels(), holders);
     }
@@ -188,7 +188,7 @@ final class HostOutrider {
     }
 
     private Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked() {
-        return CopyHealthSource.of(last, id -> Optional.ofNullable(verdicts.get(id)), host.drains(), host.now());
+        return ActiveCopyEligibilityEvaluator.of(last, id -> Optional.ofNullable(verdicts.get(id)), host.drains(), host.now());
     }
 
     private boolean decide() {
@@ -256,7 +256,7 @@ final class HostOutrider {
                 .with(new PeerElectionReports(
                                 part(NodeReport::holders), those(Boolean.TRUE::equals), those(Objects::isNull))
                         .overdue(fleet.planted != HolderFault.WAITS_WITHOUT_END
-                                && !fleet.now.isBefore(started.plus(RouteHolderLedger.LONGEST_WAIT))));
+                                && !fleet.now.isBefore(started.plus(StoredRouteHolders.LONGEST_WAIT))));
     }
 
     private Set<NodeName> those(Predicate<Boolean> answer) {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.routing.DiscoveredRouting;
+import org.bolabaden.outrider.fleet.routing.DiscoveryRoutingResult;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 
 /** Checks each {@link RoutingRule}, and throws {@link BrokenRule} at the first that does not hold. */
@@ -43,7 +43,7 @@ final class RoutingRules {
     }
 
     private static List<Object> effects(RoutingDecision routing) {
-        DiscoveredRouting details = routing.discovered().orElseThrow();
+        DiscoveryRoutingResult details = routing.discovered().orElseThrow();
         return List.of(
                 routing.running().registry(),
                 routing.planned(),

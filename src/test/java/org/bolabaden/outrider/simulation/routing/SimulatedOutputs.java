@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
-import org.bolabaden.outrider.fleet.routing.CopyHealthSource;
+import org.bolabaden.outrider.fleet.routing.ActiveCopyEligibilityEvaluator;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
@@ -32,7 +32,7 @@ import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Checks the backends, plans, and writes the proxies' files in the order of {@code RouterAndCertificateWriter} and {@code OutputStage}: a plan's small
+ * Checks the backends, plans, and writes the proxies' files in the order of {@code RouterAndCertificateWriter} and {@code ConfigFileUpdateLoop}: a plan's small
  * files first, and its rendered file at a later step. Each step returns true if it has changed something.
  */
 final class SimulatedOutputs {
@@ -83,7 +83,7 @@ final class SimulatedOutputs {
     }
 
     Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked(OutriderProcess.Decision decided) {
-        return CopyHealthSource.of(
+        return ActiveCopyEligibilityEvaluator.of(
                 decided.routing(),
                 id -> Optional.ofNullable(verdicts.get(id)),
                 decided.facts().drains(),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import org.bolabaden.outrider.config.registry.MachineName;
+import org.bolabaden.outrider.config.registry.LocalHostnameReader;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +13,7 @@ class JdkDnsCacheDisablerTest {
     /** A program that begins as Outrider does, and prints for how long the JDK keeps names. */
     static final class Program {
         public static void main(String... args) throws ReflectiveOperationException {
-            JdkDnsCacheDisabler.switchOff(MachineName.read().value());
+            JdkDnsCacheDisabler.switchOff(LocalHostnameReader.read().value());
             Class<?> policy = Class.forName("sun.net.InetAddressCachePolicy");
             System.out.print(policy.getMethod("get").invoke(null) + " "
                     + policy.getMethod("getNegative").invoke(null));

@@ -43,9 +43,9 @@ class PrometheusTextWriterTest {
     @Test
     void labelsThatSeriesShareAreWrittenAsSingleOnesAre() {
         exposition.family("m", MetricType.GAUGE, "Help.");
-        LabelSet shared = LabelSet.ofBackend("web \"1\"", "[::1]:80", "é");
+        PrometheusLabelSet shared = PrometheusLabelSet.ofBackend("web \"1\"", "[::1]:80", "é");
         exposition.sample().labels(shared).label("state", "ready").is(1);
-        exposition.sample().labels(LabelSet.ofService("web")).is(2);
+        exposition.sample().labels(PrometheusLabelSet.ofService("web")).is(2);
 
         assertThat(text()).endsWith("""
                 m{service="web \\"1\\"",backend="[::1]:80",node="é",state="ready"} 1.0
@@ -61,7 +61,7 @@ class PrometheusTextWriterTest {
                 .sample()
                 .label("l", "é")
                 .label("l", name)
-                .labels(LabelSet.ofService(name))
+                .labels(PrometheusLabelSet.ofService(name))
                 .is(1);
 
         assertThat(text()).endsWith("m{l=\"é\",l=\"" + name + "\",service=\"" + name + "\"} 1.0\n");

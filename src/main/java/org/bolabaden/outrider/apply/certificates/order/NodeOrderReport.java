@@ -27,7 +27,7 @@ public record NodeOrderReport(
         String authority,
         String thumbprint,
         Set<CertificateDomains> able,
-        Optional<OrderClaim> claim,
+        Optional<OrderInProgressAnnouncement> claim,
         Map<CertificateDomains, FailedOrder> stuck,
         Map<CertificateDomains, IssuanceHistory> history) {
     public NodeOrderReport {
@@ -41,7 +41,7 @@ public record NodeOrderReport(
     }
 
     /** Returns this node's report with only the parts that must survive a restart. */
-    NodeOrderReport remembering(Optional<OrderClaim> atWork, Map<CertificateDomains, IssuanceHistory> known) {
+    NodeOrderReport remembering(Optional<OrderInProgressAnnouncement> atWork, Map<CertificateDomains, IssuanceHistory> known) {
         return new NodeOrderReport(node, authority, thumbprint, Set.of(), atWork, Map.of(), known);
     }
 
@@ -62,7 +62,7 @@ public record NodeOrderReport(
                                 .orElse(""));
     }
 
-    Optional<OrderClaim> claimOf(CertificateDomains names, Instant now) {
+    Optional<OrderInProgressAnnouncement> claimOf(CertificateDomains names, Instant now) {
         return claim.filter(held -> held.has(names) && now.isBefore(held.end()));
     }
 

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
-import org.bolabaden.outrider.apply.certificates.FleetCertificates;
+import org.bolabaden.outrider.apply.certificates.FleetCertificateRepository;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeErrorTranslator;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeOrder;
 import org.bolabaden.outrider.apply.certificates.order.acme.ChallengeSolver;
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
  * <p>A wildcard is proven by DNS-01. A single name is proven by HTTP-01, unless its self-test or its last order failed and the provider of
  * {@code dns:} has its zone. After each refusal the other kind is tried.
  */
-record OrderAttempt(CertificateDomains names, OrderCoordinator desk, FleetCertificates fleet, OrderEvents events) {
+record OrderAttempt(CertificateDomains names, OrderCoordinator desk, FleetCertificateRepository fleet, OrderEvents events) {
 
     /**
      * Places the order, and returns its validation, which has not started. Returns empty if the attempt has already failed.

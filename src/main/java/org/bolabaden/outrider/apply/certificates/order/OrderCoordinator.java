@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
-import org.bolabaden.outrider.apply.certificates.FleetCertificates;
+import org.bolabaden.outrider.apply.certificates.FleetCertificateRepository;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeClient;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeKeyPairs;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeServerClock;
@@ -33,7 +33,7 @@ final class OrderCoordinator {
     private final RenewalInfoPoller watch;
     private final OrderPlanner book;
     private final OrderStateFiles files;
-    private final FleetCertificates fleet;
+    private final FleetCertificateRepository fleet;
     private final PeerAcmeAccountVerifier proofs;
     private final Supplier<List<RequiredCertificate>> wanted;
     private Map<String, Optional<NodeOrderReport>> parsed = Map.of();
@@ -47,7 +47,7 @@ final class OrderCoordinator {
             NodeName node,
             CertificateSettings settings,
             OrderStateFiles files,
-            FleetCertificates fleet,
+            FleetCertificateRepository fleet,
             PeerAcmeAccountVerifier proofs,
             Supplier<List<RequiredCertificate>> wanted,
             AcmeServerClock clock) {

@@ -40,7 +40,7 @@ final class OrderPlanner {
     private static final int MAX_ASKED = 5;
     // An order must start within this time after it was announced to the peers, so that it ends before they stop
     // waiting.
-    private static final Duration LATEST_BEGIN = OrderClaim.PATIENCE.minus(AcmeClient.LONGEST_ORDER);
+    private static final Duration LATEST_BEGIN = OrderInProgressAnnouncement.PATIENCE.minus(AcmeClient.LONGEST_ORDER);
     // Orders are paced, because Let's Encrypt allows an account 300 in three hours.
     private static final Duration PER_ORDER = Duration.ofSeconds(40);
     private static final int BURST = 200;
@@ -55,7 +55,7 @@ final class OrderPlanner {
     private NodeOrderReport identity;
     private OrderPlannerInput input = new OrderPlannerInput(List.of(), Map.of(), List.of(), List.of(), Map.of());
     private List<RequiredCertificate> needed = List.of();
-    private Optional<OrderClaim> claim = Optional.empty();
+    private Optional<OrderInProgressAnnouncement> claim = Optional.empty();
     private Optional<CertificateDomains> asking = Optional.empty();
     private int askedSinceClaim;
     private Instant ordersPaidAt = Instant.EPOCH;
@@ -99,7 +99,7 @@ final class OrderPlanner {
     /** Drops outdated history, now that the authority has just confirmed the time. */
     synchronized void confirmed(Instant now) {
         memory.forgetOld(now);
-        memory.stuck().values().removeIf(failure -> failure.at().isAfter(now.plus(OrderClaim.PATIENCE)));
+        memory.stuck().values().removeIf(failure -> failure.at().isAfter(now.plus(OrderInProgressAnnouncement.PATIENCE)));
     }
 
     synchronized NodeOrderReport report() {
@@ -228,7 +228,7 @@ final class OrderPlanner {
 
     /** Returns true if this node has work that no valid announcement of its own covers. */
     synchronized boolean needsClaim(Instant now) {
-        Optional<OrderClaim> valid = validClaim(now);
+        Optional<OrderInProgressAnnouncement> valid = validClaim(now);
         return Stream.concat(setsUnderWay(), ready(now).stream().limit(MAX_CLAIMED - MAX_ASKED))
                 .anyMatch(set -> valid.filter(held -> held.has(set.names())).isEmpty());
     }
@@ -242,7 +242,7 @@ final class OrderPlanner {
         return Set.copyOf(underWay);
     }
 
-    private Optional<OrderClaim> validClaim(Instant now) {
+    private Optional<OrderInProgressAnnouncement> validClaim(Instant now) {
         return askedSinceClaim < MAX_ASKED
                 ? claim.filter(held -> now.isBefore(held.since().plus(LATEST_BEGIN)))
                 : Optional.empty();
@@ -256,12 +256,12 @@ final class OrderPlanner {
                 .toList();
         claim = sets.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new OrderClaim(
+                : Optional.of(new OrderInProgressAnnouncement(
                         now,
                         false,
                         sets,
-                        claim.map(OrderClaim::findings).orElse(Map.of()),
-                        claim.filter(OrderClaim::needsPort).isPresent()));
+                        claim.map(OrderInProgressAnnouncement::findings).orElse(Map.of()),
+                        claim.filter(OrderInProgressAnnouncement::needsPort).isPresent()));
         askedSinceClaim = 0;
         return claim.isPresent();
     }
@@ -271,19 +271,19 @@ final class OrderPlanner {
         NodeOrderReport own = report();
         claim = validClaim(now).flatMap(held -> held.begin().keeping(names -> isStillOurs(names, own, now)));
         underWay.removeIf(names -> claim.filter(held -> held.has(names)).isEmpty());
-        return claim.map(OrderClaim::sets).orElse(List.of());
+        return claim.map(OrderInProgressAnnouncement::sets).orElse(List.of());
     }
 
     /** Adds to the announcement what the self-tests have found, and whether a validation needs port 80. Returns true if that is news. */
     synchronized boolean found(Map<CertificateDomains, String> findings, boolean needsPort) {
-        Optional<OrderClaim> before = claim;
+        Optional<OrderInProgressAnnouncement> before = claim;
         claim = claim.map(held -> held.with(findings, needsPort));
         return !claim.equals(before);
     }
 
     private boolean isStillOurs(CertificateDomains names, NodeOrderReport own, Instant now) {
         boolean byForce = forced.contains(names);
-        Instant since = own.claim().map(OrderClaim::since).orElse(now);
+        Instant since = own.claim().map(OrderInProgressAnnouncement::since).orElse(now);
         return (byForce || noticed.containsKey(names))
                 && !new CertificateRequestScheduler(names, own, input, now).mustYield()
                 && (byForce

@@ -49,7 +49,7 @@ record OrderReportJson(
     private static final int MAX_TEXTS = 50;
 
     record Claimed(long since, boolean begun, List<ClaimedSet> sets, Optional<Boolean> port) {
-        static Claimed of(OrderClaim claim) {
+        static Claimed of(OrderInProgressAnnouncement claim) {
             return new Claimed(
                     claim.since().getEpochSecond(),
                     claim.begun(),
@@ -62,13 +62,13 @@ record OrderReportJson(
                     claim.needsPort() ? Optional.of(true) : Optional.empty());
         }
 
-        OrderClaim toClaim() {
+        OrderInProgressAnnouncement toClaim() {
             Map<CertificateDomains, String> findings = new HashMap<>();
             sets.stream()
                     .limit(MAX_CLAIMED)
                     .forEach(one -> one.finding()
                             .ifPresent(text -> findings.put(set(one.names()), PrintableText.line(text, LONGEST_TEXT))));
-            return new OrderClaim(
+            return new OrderInProgressAnnouncement(
                     instant(since),
                     begun,
                     sets.stream()

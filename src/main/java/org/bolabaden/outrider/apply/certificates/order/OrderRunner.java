@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
-import org.bolabaden.outrider.apply.certificates.FleetCertificates;
+import org.bolabaden.outrider.apply.certificates.FleetCertificateRepository;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01Solver;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
@@ -40,7 +40,7 @@ final class OrderRunner {
     // Orders that are likely to take long leave room for those whose self-test has passed.
     private static final int MAX_DOUBTFUL = 40;
 
-    private final FleetCertificates fleet;
+    private final FleetCertificateRepository fleet;
     private final ChallengeSolverDependencies challengeTypes;
     private final OrderEvents events;
     private final Runnable claimsChanged;
@@ -56,7 +56,7 @@ final class OrderRunner {
      * @param wake makes the next round begin at once
      */
     OrderRunner(
-            FleetCertificates fleet,
+            FleetCertificateRepository fleet,
             ChallengeSolverDependencies challengeTypes,
             OrderEvents events,
             Runnable claimsChanged,
@@ -161,7 +161,7 @@ final class OrderRunner {
     /** Announces the work that is due, if that is needed, and returns the announced certificates that are this node's to order. */
     private List<RequiredCertificate> claim(OrderCoordinator desk, NodeSettings settings) throws InterruptedException {
         OrderPlanner book = desk.book();
-        Optional<OrderClaim> before = book.report().claim();
+        Optional<OrderInProgressAnnouncement> before = book.report().claim();
         if ((book.needsClaim(desk.watch().now()) || desk.watch().isTimeOld())
                 && confirmTime(desk)
                 && book.claim(desk.watch().now())) {

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.apply.certificates.order.acme.AcmeKeyPairs;
 import org.bolabaden.outrider.apply.dns.update.TxtRecordClient;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DurableDirectory;
-import org.bolabaden.outrider.support.files.MonitoredStateWriter;
+import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -29,7 +29,7 @@ final class OrderStateFiles {
     private final Path orders;
     private final Path texts;
     private final EventSink events;
-    private final MonitoredStateWriter disk;
+    private final FailureReportingStateWriter disk;
     private @Nullable OrderReportJson saved;
     // Only the ordering thread uses this field.
     private @Nullable List<TxtRecordClient.Text> noted;
@@ -40,7 +40,7 @@ final class OrderStateFiles {
         this.orders = directory.resolve("orders.json");
         this.texts = directory.resolve("texts.json");
         this.events = events;
-        this.disk = new MonitoredStateWriter(
+        this.disk = new FailureReportingStateWriter(
                 events, "after a restart, this node would forget its ACME account and its failed certificate requests");
     }
 
@@ -106,7 +106,7 @@ final class OrderStateFiles {
         }
     }
 
-    private synchronized boolean write(MonitoredStateWriter.Writing writing) {
+    private synchronized boolean write(FailureReportingStateWriter.Writing writing) {
         return disk.write(() -> {
             DurableDirectory.makePrivate(directory);
             writing.write();

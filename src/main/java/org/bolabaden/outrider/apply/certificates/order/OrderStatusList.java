@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.certificates.CertificateRequester.Failure;
-import org.bolabaden.outrider.apply.certificates.CertificateRequester.Order;
+import org.bolabaden.outrider.apply.certificates.CertificateOrderService.Failure;
+import org.bolabaden.outrider.apply.certificates.CertificateOrderService.Order;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.dns.OwnerTag;
+import org.bolabaden.outrider.apply.dns.RecordOwnerComment;
 import org.bolabaden.outrider.apply.dns.RecordKey;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
@@ -49,7 +49,7 @@ final class CloudflareResponseParser {
                     InetAddress.ofLiteral(record.path("content").asText()),
                     record.path("ttl").asInt(),
                     record.path("proxied").asBoolean(),
-                    OwnerTag.read(record.path("comment").asText(""))));
+                    RecordOwnerComment.read(record.path("comment").asText(""))));
         } catch (IllegalArgumentException noAddress) {
             return Optional.empty();
         }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.dns.OwnerTag;
+import org.bolabaden.outrider.apply.dns.RecordOwnerComment;
 import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.Cloudflare;
@@ -138,8 +138,8 @@ final class CloudflareZone implements DnsZoneClient {
 
     private static String body(ZoneRecord record) throws ZoneException {
         String comment = record.mark().text();
-        if (comment.length() > OwnerTag.LONGEST && record.mark().note().isEmpty()) {
-            int longest = OwnerTag.LONGEST
+        if (comment.length() > RecordOwnerComment.LONGEST && record.mark().note().isEmpty()) {
+            int longest = RecordOwnerComment.LONGEST
                     - (record.mark().preserve() ? "outrider node= leaving preserve" : "outrider node= leaving")
                             .length();
             throw ZoneException.because(

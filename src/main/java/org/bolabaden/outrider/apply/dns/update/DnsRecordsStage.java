@@ -12,7 +12,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
-import org.bolabaden.outrider.apply.dns.NodeNameConflictPlanner;
+import org.bolabaden.outrider.apply.dns.DuplicateNodeNameResolver;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
@@ -41,7 +41,7 @@ public final class DnsRecordsStage implements Stage {
     private final DnsMetrics counts;
     // Remembers the public addresses that this node has had. It is kept when the DNS settings change, so that a record
     // with an earlier address is not taken for another machine's.
-    private final NodeNameConflictPlanner namesakes = new NodeNameConflictPlanner();
+    private final DuplicateNodeNameResolver namesakes = new DuplicateNodeNameResolver();
     private volatile @Nullable DnsUpdateWorker updater;
 
     /**
@@ -63,7 +63,7 @@ public final class DnsRecordsStage implements Stage {
      * @param deadEdge why the proxy at which visitors arrive is dead
      */
     public record Fitness(
-            Supplier<Belonging> belonging, RecordsLackingCertificate unserved, Supplier<Optional<String>> deadEdge) {}
+            Supplier<Belonging> belonging, MissingCertificateCheck unserved, Supplier<Optional<String>> deadEdge) {}
 
     /** Creates the stage. It maintains no records before {@link #follow} is called. */
     public DnsRecordsStage(

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.dns.DesiredRecord;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
-import org.bolabaden.outrider.apply.dns.NodeNameConflictPlanner;
+import org.bolabaden.outrider.apply.dns.DuplicateNodeNameResolver;
 import org.bolabaden.outrider.apply.dns.ProviderBackoff;
 import org.bolabaden.outrider.apply.dns.RecordSetPlan.Standing;
 import org.bolabaden.outrider.apply.dns.ZoneChange;
@@ -62,10 +62,10 @@ final class DnsUpdateWorker implements ZoneReconciler.Witness, AutoCloseable {
     /** The collaborators of a {@link DnsUpdateWorker}. */
     record Tools(
             DnsZoneClient zone,
-            NodeNameConflictPlanner namesakes,
+            DuplicateNodeNameResolver namesakes,
             PublicIpFinder finder,
             Optional<LocalProxyHealthCheck> edge,
-            RecordsLackingCertificate unserved,
+            MissingCertificateCheck unserved,
             Supplier<DnsRecordsStage.Belonging> belonging,
             EventSink events,
             InstantSource clock,

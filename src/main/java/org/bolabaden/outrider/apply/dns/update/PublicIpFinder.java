@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.bolabaden.outrider.apply.dns.DesiredRecord;
 import org.bolabaden.outrider.apply.dns.PublicAddressClassifier;
-import org.bolabaden.outrider.apply.dns.PublicIpVote;
+import org.bolabaden.outrider.apply.dns.PublicIpQuorum;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.AddressSource;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
@@ -90,7 +90,7 @@ record PublicIpFinder(VertxHttpClient web) {
             }
         }
         return type -> known(
-                PublicIpVote.of(answers, type, source.agree()),
+                PublicIpQuorum.of(answers, type, source.agree()),
                 "fewer than " + source.agree() + " IP echo services agree on an address for record type " + type + ": "
                         + String.join(", ", said));
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.apply.dns.OwnerTag;
+import org.bolabaden.outrider.apply.dns.RecordOwnerComment;
 import org.bolabaden.outrider.apply.dns.RecordKey;
 import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
@@ -69,7 +69,7 @@ final class Rfc2136Zone implements DnsZoneClient {
                 List<WireRecord> marks = own(
                         marks(name),
                         WireRecord.TXT,
-                        text -> OwnerTag.read(text.text()).node().isPresent(),
+                        text -> RecordOwnerComment.read(text.text()).node().isPresent(),
                         key);
                 Sets sets = new Sets(
                         own(name, WireRecord.A, any -> !marks.isEmpty(), key),
@@ -141,14 +141,14 @@ final class Rfc2136Zone implements DnsZoneClient {
     private static ZoneRecord record(RecordKey key, WireRecord record, List<WireRecord> marks) throws IOException {
         try {
             InetAddress address = InetAddress.getByAddress(record.data().array());
-            OwnerTag mark = marks.stream()
+            RecordOwnerComment mark = marks.stream()
                     .map(WireRecord::text)
                     .filter(text -> text.endsWith(" " + address.getHostAddress()))
                     .sorted()
-                    .map(text -> OwnerTag.read(text.substring(0, text.lastIndexOf(' '))))
+                    .map(text -> RecordOwnerComment.read(text.substring(0, text.lastIndexOf(' '))))
                     .filter(one -> one.node().isPresent())
                     .findFirst()
-                    .orElse(OwnerTag.NONE);
+                    .orElse(RecordOwnerComment.NONE);
             return new ZoneRecord(address.getHostAddress(), key, address, (int) record.ttl(), false, mark);
         } catch (UnknownHostException odd) {
             throw new IOException(

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.dns.DesiredRecord;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
-import org.bolabaden.outrider.apply.dns.NodeNameConflictPlanner;
+import org.bolabaden.outrider.apply.dns.DuplicateNodeNameResolver;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
@@ -48,7 +48,7 @@ public final class ZoneChangePreview {
                 settings.names(),
                 situation.wanted(node, settings, addresses),
                 (wanted, observed) ->
-                        new NodeNameConflictPlanner().plan(wanted, observed, Instant.now(), settings.interval()));
+                        new DuplicateNodeNameResolver().plan(wanted, observed, Instant.now(), settings.interval()));
         return new DnsStatus(
                 zone.toString(), sets, Optional.of(Instant.now()), Optional.empty(), Optional.empty(), edge);
     }

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.desired.HandWrittenBackendWeights.Found;
+import org.bolabaden.outrider.apply.haproxy.desired.UserBackendWeightPolicy.Found;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -135,7 +135,7 @@ public record DesiredState(List<Pool> pools) {
      */
     public static DesiredState of(
             Plan plan,
-            RegistryToHaproxyMapping binding,
+            ServiceToHaproxyMapping binding,
             ActualState actual,
             Predicate<ServerRef> backups,
             Set<ServerRef> foreignWeights,
@@ -167,7 +167,7 @@ public record DesiredState(List<Pool> pools) {
 
     /** Translates a plan into the backends and servers of one HAProxy. */
     private record Translation(
-            RegistryToHaproxyMapping binding,
+            ServiceToHaproxyMapping binding,
             ActualState actual,
             Predicate<ServerRef> backups,
             Set<ServerRef> foreignWeights,
@@ -187,14 +187,14 @@ public record DesiredState(List<Pool> pools) {
                             .filter(backend -> !NodeForwardingBackendNames.isOne(backend))
                             .flatMap(backend -> Stream.concat(
                                     Stream.of(pool(service, backend)),
-                                    localPool(service, ServiceDerivedBackendNames.local(backend)).stream())));
+                                    localPool(service, AuxiliaryBackendNames.local(backend)).stream())));
         }
 
         private Pool pool(ServicePlan service, String backend) {
             boolean hasLocal = service.service().hasLocal()
                     && !service.exclusive()
                     && !service.options().shared();
-            String edge = ServiceDerivedBackendNames.edge(backend);
+            String edge = AuxiliaryBackendNames.edge(backend);
             boolean followed = service.service().isFollowed();
             List<Server> servers = service.servers().stream()
                     .filter(server -> !followed
@@ -213,12 +213,12 @@ public record DesiredState(List<Pool> pools) {
             if (servers.isEmpty()
                     || !(followed
                             || ofUser
-                            || HandWrittenBackendWeights.is(found.values(), asksMoreThanOurs(service, backend)))) {
+                            || UserBackendWeightPolicy.is(found.values(), asksMoreThanOurs(service, backend)))) {
                 return new Pool(servers, leftOver, service.exclusive(), followed);
             }
             List<ServerState> all = members.getOrDefault(backend, List.of());
             ProxyStats whole = actual.backendStats().get(backend);
-            HandWrittenBackendWeights written = new HandWrittenBackendWeights(
+            UserBackendWeightPolicy written = new UserBackendWeightPolicy(
                     List.copyOf(found.values()),
                     service.options().shared(),
                     whole == null ? "" : whole.algorithm(),
@@ -258,14 +258,14 @@ public record DesiredState(List<Pool> pools) {
 
         /** Adjusts the server's weight and address where the user's haproxy.cfg takes precedence. */
         private Server asWritten(
-                Server server, @Nullable Found found, HandWrittenBackendWeights written, boolean exclusive) {
+                Server server, @Nullable Found found, UserBackendWeightPolicy written, boolean exclusive) {
             if (found == null) {
                 return server;
             }
             // If haproxy.cfg gives the server a host name and the registry an address, HAProxy keeps following the
             // name: the address may be outdated.
             boolean named = found.state().fqdn().isPresent()
-                    && ServerMatcher.literal(found.plan().backend()).isPresent();
+                    && ServiceToHaproxyMatcher.literal(found.plan().backend()).isPresent();
             boolean slot = !server.followed()
                     && found.state()
                             .sharesName(members.getOrDefault(server.ref().backend(), List.of()));
@@ -326,7 +326,7 @@ public record DesiredState(List<Pool> pools) {
                             servers,
                             members.getOrDefault(companion, List.of()).stream()
                                     .map(ServerState::ref)
-                                    .filter(ref -> !kept.contains(ref) && RegistryToHaproxyMapping.isOurs(ref.server()))
+                                    .filter(ref -> !kept.contains(ref) && ServiceToHaproxyMapping.isOurs(ref.server()))
                                     .toList(),
                             service.exclusive(),
                             false));
@@ -348,7 +348,7 @@ public record DesiredState(List<Pool> pools) {
                     // Give weight 0 to a standby server that is not marked "backup" in HAProxy, or it would share the
                     // traffic with the active servers.
                     waits ? Weight.ZERO : plan.weight(),
-                    plan.address().or(() -> ServerMatcher.literal(backend)),
+                    plan.address().or(() -> ServiceToHaproxyMatcher.literal(backend)),
                     backend.address().port(),
                     new Weight(Math.max(1, backend.weight().value())),
                     toBackUp,

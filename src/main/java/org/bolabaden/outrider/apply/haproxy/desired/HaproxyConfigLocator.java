@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.files.FileContent;
 public final class HaproxyConfigLocator {
     private final Optional<Path> configured;
     private final List<Path> outputs;
-    private final HaproxyArguments arguments;
+    private final HaproxyCommandLineReader arguments;
     private long worker;
     private Instant started = Instant.EPOCH;
 
@@ -46,10 +46,10 @@ public final class HaproxyConfigLocator {
      * @param outputs the files that we write for HAProxy
      */
     public HaproxyConfigLocator(Optional<Path> configured, List<Path> outputs) {
-        this(configured, outputs, new HaproxyArguments(Path.of("/proc")));
+        this(configured, outputs, new HaproxyCommandLineReader(Path.of("/proc")));
     }
 
-    HaproxyConfigLocator(Optional<Path> configured, List<Path> outputs, HaproxyArguments arguments) {
+    HaproxyConfigLocator(Optional<Path> configured, List<Path> outputs, HaproxyCommandLineReader arguments) {
         this.configured = configured;
         this.outputs = List.copyOf(outputs);
         this.arguments = arguments;

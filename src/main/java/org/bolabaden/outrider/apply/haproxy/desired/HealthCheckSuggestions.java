@@ -29,8 +29,8 @@ public final class HealthCheckSuggestions {
      * Returns one line of advice for each service with a server that HAProxy holds down for a reason our check misses.
      */
     public static List<String> of(ActualState actual, Collection<Service> services) {
-        RegistryToHaproxyMapping mapping =
-                ServerMatcher.bind(services, ServerMatcher::literal, actual, RegistryToHaproxyMapping.NONE);
+        ServiceToHaproxyMapping mapping =
+                ServiceToHaproxyMatcher.bind(services, ServiceToHaproxyMatcher::literal, actual, ServiceToHaproxyMapping.NONE);
 
         List<String> lines = new ArrayList<>();
         for (Service service : services) {
@@ -65,7 +65,7 @@ public final class HealthCheckSuggestions {
                         .isPresent();
         return asks
                         && row.filter(HealthCheckTypeDetector::passed).isEmpty()
-                        && !RegistryToHaproxyMapping.isOurs(server.ref().server())
+                        && !ServiceToHaproxyMapping.isOurs(server.ref().server())
                         && !asksTheSame(ours, server)
                         && service.primary().isEmpty()
                 ? Optional.of(
@@ -73,9 +73,9 @@ public final class HealthCheckSuggestions {
                 : Optional.empty();
     }
 
-    private static Optional<ServerState> bound(Backend backend, RegistryToHaproxyMapping mapping, ActualState actual) {
+    private static Optional<ServerState> bound(Backend backend, ServiceToHaproxyMapping mapping, ActualState actual) {
         return Optional.ofNullable(mapping.servers().get(backend.id()))
-                .filter(ref -> !RegistryToHaproxyMapping.isOurs(ref.server()))
+                .filter(ref -> !ServiceToHaproxyMapping.isOurs(ref.server()))
                 .flatMap(actual::server);
     }
 

@@ -49,7 +49,7 @@ public record SinglePrimaryBackends(Map<String, Pool> pools) {
         public boolean governs(String server) {
             return endpoints.containsKey(server)
                     || removed.map(ours -> ours.stream().map(ServerRef::server).anyMatch(server::equals))
-                            .orElseGet(() -> RegistryToHaproxyMapping.isOurs(server));
+                            .orElseGet(() -> ServiceToHaproxyMapping.isOurs(server));
         }
 
         /** Returns the registry's name for the server, or HAProxy's name if the registry no longer lists it. */

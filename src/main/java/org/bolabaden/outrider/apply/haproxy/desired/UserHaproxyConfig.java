@@ -35,7 +35,7 @@ public record UserHaproxyConfig(boolean everything, Map<String, BackendServerLin
 
     /** Returns true if Outrider has rendered or added the server. */
     public boolean isOutriders(ServerRef server) {
-        return RegistryToHaproxyMapping.isOurs(server.server()) && !declares(server);
+        return ServiceToHaproxyMapping.isOurs(server.server()) && !declares(server);
     }
 
     /** Returns true if HAProxy alone would use a server that the user wrote. A backend without one is made for Outrider to fill. */

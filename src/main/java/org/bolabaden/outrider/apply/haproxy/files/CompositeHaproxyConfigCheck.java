@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
  *     trial bind.
  * @param surroundings supplies what our templates take from the machine and from the previous file
  */
-public record CompositeHaproxyConfigCheck(List<RenderedConfigCheck> judges, HostTemplateContext surroundings)
+public record CompositeHaproxyConfigCheck(List<RenderedConfigCheck> judges, MachineTemplateVariables surroundings)
         implements RenderedConfigCheck, DiagnosticsProvider {
     @Override
     public List<Cause> causes(Instant now) {

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.haproxy.BackendEntryPointReporter;
+import org.bolabaden.outrider.apply.haproxy.BackendBindsAndTrafficReader;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.apply.haproxy.cfg.ServerCheckOptions;
 import org.bolabaden.outrider.apply.haproxy.cfg.SupportedHealthChecks;
@@ -17,7 +17,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.BackendProtocol;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
-import org.bolabaden.outrider.health.standby.RoleCheckRecognizer;
+import org.bolabaden.outrider.health.standby.PrimaryStandbyCheckRecognizer;
 
 /** What haproxy.cfg says of one backend's health check and servers. It has no effects, and is not thread-safe. */
 final class HaproxyCfgHealthCheck {
@@ -37,7 +37,7 @@ final class HaproxyCfgHealthCheck {
     private final List<Integer> clientPorts;
 
     private HaproxyCfgHealthCheck(
-            ProxySection section, Optional<ProxySection> certain, List<BackendEntryPointReporter.Bind> binds) {
+            ProxySection section, Optional<ProxySection> certain, List<BackendBindsAndTrafficReader.Bind> binds) {
         copy = certain.map(HealthCheckCopier::new);
         clientPorts =
                 binds.stream().map(bind -> bind.address().port()).distinct().toList();
@@ -47,7 +47,7 @@ final class HaproxyCfgHealthCheck {
                 .isPresent();
         namesRole = lines.take(ASKS).stream()
                 // A Host header may have any word.
-                .anyMatch(line -> RoleCheckRecognizer.namesRole(line.text().replaceFirst("(?is)\\shost[: ].*", "")));
+                .anyMatch(line -> PrimaryStandbyCheckRecognizer.namesRole(line.text().replaceFirst("(?is)\\shost[: ].*", "")));
         ServerCheckOptions defaults = ServerCheckOptions.NONE;
         for (ProxySection.Line line : lines.rest()) {
             switch (line.word(0)) {
@@ -65,7 +65,7 @@ final class HaproxyCfgHealthCheck {
      * @param changed true if the file has changed since HAProxy loaded it, so that no check is copied
      */
     static Map<String, HaproxyCfgHealthCheck> byBackend(String text, boolean changed) {
-        Map<String, List<BackendEntryPointReporter.Bind>> binds = BackendEntryPointReporter.parse(text);
+        Map<String, List<BackendBindsAndTrafficReader.Bind>> binds = BackendBindsAndTrafficReader.parse(text);
         // A file without defaults may be one of several that HAProxy has loaded.
         List<ProxySection> sections = ProxySection.of(RARE_ESCAPE.matcher(text).replaceAll("\\$"), false);
         Map<String, ProxySection> certain = changed ? Map.of() : SupportedHealthChecks.of(sections);

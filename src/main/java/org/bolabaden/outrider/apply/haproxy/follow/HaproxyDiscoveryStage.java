@@ -81,7 +81,7 @@ public final class HaproxyDiscoveryStage implements Stage, DiagnosticsProvider {
     /** New servers get their reports before their first checks. */
     @Override
     public void configure(Configuration running) {
-        followed = RegistryWithHaproxyBackends.servers(running.registry());
+        followed = ConfiguredAndDiscoveredServices.servers(running.registry());
         source.lastReading().ifPresent(this::report);
     }
 

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.health.followed.HaproxyServerReport;
-import org.bolabaden.outrider.health.standby.RoleCheckRecognizer;
+import org.bolabaden.outrider.health.standby.PrimaryStandbyCheckRecognizer;
 
 /** Translates what HAProxy's socket shows of a server into a {@link HaproxyServerReport}. Pure. */
 record HaproxyServerReportFactory(ActualState actual, HaproxyCheckTimings checks) {
@@ -75,7 +75,7 @@ record HaproxyServerReportFactory(ActualState actual, HaproxyCheckTimings checks
             case "", "INI", "UNK" -> HaproxyServerReport.Answer.PENDING;
             case "L4OK", "L6OK", "L7OK", "L7OKC", "PROCOK" -> HaproxyServerReport.Answer.PASSED;
             case "L4CON", "L4TOUT" -> HaproxyServerReport.Answer.NO_CONNECTION;
-            case "L7STS", "L7RSP" -> declinedIf(row, failure -> RoleCheckRecognizer.mayDeclineWith(failure.code()));
+            case "L7STS", "L7RSP" -> declinedIf(row, failure -> PrimaryStandbyCheckRecognizer.mayDeclineWith(failure.code()));
             // HAProxy waits for what a step expects until its timeout, however soon a replica has answered.
             case "L7TOUT" ->
                 declinedIf(
@@ -97,8 +97,8 @@ record HaproxyServerReportFactory(ActualState actual, HaproxyCheckTimings checks
     private static HaproxyServerReport.Question question(ServerState server, ProxyStats row) {
         if (row.failure()
                 .filter(failure -> failure.expectedRole()
-                        || (server.port() == RoleCheckRecognizer.VAULT_PORT
-                                && RoleCheckRecognizer.isOfVaultStandby(failure.code())))
+                        || (server.port() == PrimaryStandbyCheckRecognizer.VAULT_PORT
+                                && PrimaryStandbyCheckRecognizer.isOfVaultStandby(failure.code())))
                 .isPresent()) {
             return HaproxyServerReport.Question.ROLE;
         }
@@ -112,7 +112,7 @@ record HaproxyServerReportFactory(ActualState actual, HaproxyCheckTimings checks
                     ? HaproxyServerReport.Question.PERHAPS_ROLE
                     : HaproxyServerReport.Question.HEALTH;
         }
-        return server.checkPort() == RoleCheckRecognizer.PATRONI_PORT
+        return server.checkPort() == PrimaryStandbyCheckRecognizer.PATRONI_PORT
                 ? HaproxyServerReport.Question.PATRONI
                 : HaproxyServerReport.Question.PERHAPS_ROLE;
     }

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.sync.PrimarySwitchDetector;
-import org.bolabaden.outrider.apply.haproxy.sync.SinglePrimaryChangeListener;
+import org.bolabaden.outrider.apply.haproxy.sync.PrimaryFailoverListener;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.Failover;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The applier shuts a server's sessions in the same line that takes the server out; this class handles the sessions
  * that the applier cannot reach or that end late. Stopping it changes nothing in HAProxy.
  */
-public final class NonPrimarySessionCloser implements SinglePrimaryChangeListener, Stage {
+public final class NonPrimarySessionCloser implements PrimaryFailoverListener, Stage {
     // The thread counts as stuck if one round takes longer. A round waits a second for each old HAProxy worker that
     // does not answer.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(2);

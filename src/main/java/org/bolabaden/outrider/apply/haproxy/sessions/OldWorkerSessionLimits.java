@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.apply.haproxy.socket.Session;
@@ -78,7 +78,7 @@ final class OldWorkerSessionLimits {
     private static boolean isOut(ServerRef server, Map<ServerRef, ServerState> current) {
         ServerState state = current.get(server);
         return !NodeForwardingBackendNames.isOne(server.backend())
-                && RegistryToHaproxyMapping.isOurs(server.server())
+                && ServiceToHaproxyMapping.isOurs(server.server())
                 && (state == null || state.inMaintenance() || state.checkedDown());
     }
 

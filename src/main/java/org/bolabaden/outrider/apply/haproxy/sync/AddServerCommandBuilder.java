@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.desired.BackendServerLines;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
-import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
-import org.bolabaden.outrider.apply.haproxy.desired.ServiceDerivedBackendNames;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.AuxiliaryBackendNames;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.Command.AddServer;
@@ -72,7 +72,7 @@ final class AddServerCommandBuilder {
      *     add the servers of a later plan
      */
     List<Command> completed(
-            List<Command> todo, Plan plan, RegistryToHaproxyMapping mapping, ActualState actual, long delivered) {
+            List<Command> todo, Plan plan, ServiceToHaproxyMapping mapping, ActualState actual, long delivered) {
         List<AddServer> additions = todo.stream()
                 .filter(AddServer.class::isInstance)
                 .map(AddServer.class::cast)
@@ -198,13 +198,13 @@ final class AddServerCommandBuilder {
         private final Map<String, Map<String, Backend>> registered = new HashMap<>();
         private final Set<ServerRef> standby = new HashSet<>();
 
-        Pass(Configured configured, Plan plan, RegistryToHaproxyMapping mapping) {
+        Pass(Configured configured, Plan plan, ServiceToHaproxyMapping mapping) {
             this.configured = configured;
             for (ServicePlan service : plan.services().values()) {
                 String own = mapping.backends().get(service.service().name());
                 if (own != null) {
                     for (String name :
-                            List.of(own, ServiceDerivedBackendNames.edge(own), ServiceDerivedBackendNames.local(own))) {
+                            List.of(own, AuxiliaryBackendNames.edge(own), AuxiliaryBackendNames.local(own))) {
                         service.servers().forEach(server -> put(name, server.backend(), mapping));
                     }
                     service.servers().stream()
@@ -217,7 +217,7 @@ final class AddServerCommandBuilder {
             }
         }
 
-        private void put(String name, Backend backend, RegistryToHaproxyMapping mapping) {
+        private void put(String name, Backend backend, ServiceToHaproxyMapping mapping) {
             Map<String, Backend> byServer = registered.computeIfAbsent(name, none -> new HashMap<>());
             byServer.put(backend.id().serverName(), backend);
             ServerRef bound = mapping.servers().get(backend.id());

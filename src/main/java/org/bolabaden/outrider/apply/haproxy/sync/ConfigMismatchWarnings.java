@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState.Pool;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState.Server;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
-import org.bolabaden.outrider.apply.haproxy.desired.ServiceDerivedBackendNames;
+import org.bolabaden.outrider.apply.haproxy.desired.AuxiliaryBackendNames;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -48,7 +48,7 @@ public final class ConfigMismatchWarnings {
         this.steered = new HashSet<>(compared.mapping().backends().values());
         compared.actual().servers().forEach((ref, server) -> {
             if (!steered.contains(ref.backend())
-                    && !ServiceDerivedBackendNames.isOne(ref.backend())
+                    && !AuxiliaryBackendNames.isOne(ref.backend())
                     && server.address().isPresent()) {
                 elsewhere.putIfAbsent(place(server), ref);
             }

@@ -31,7 +31,7 @@ import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
  * as long as HAProxy has it up.
  *
  * <p>No check ends such a drain, a weight of 0, or the hold of a server without a check. {@link #handBack()} has the
- * commands for these, which an orderly stop sends, and the {@link DeadMansSwitch} after a kill. Confined to the
+ * commands for these, which an orderly stop sends, and the {@link UndoOnExitCommands} after a kill. Confined to the
  * applier's thread.
  */
 final class ForcedDownServers {
@@ -79,7 +79,7 @@ final class ForcedDownServers {
         ProxyStats row = actual.serverStats().get(now.ref());
         return row != null
                 && HealthCheckTypeDetector.failed(row)
-                && UserServerCommandPlanner.returnsByHaproxy(server, now, checks::onlyConnect);
+                && HandWrittenBackendCommandPlanner.returnsByHaproxy(server, now, checks::onlyConnect);
     }
 
     private void follow(

@@ -38,24 +38,24 @@ public final class HaproxyPlanApplier implements Stage {
     private final ClockAndSleeper ticks;
     private final ReconcileMetricsListener listener;
     private final FirstMeeting meeting;
-    private final SinglePrimaryChangeListener primaryListener;
+    private final PrimaryFailoverListener primaryListener;
     private final HaproxyReconciler stateSync;
     private final SocketAdminAccessStatus access;
     private final TrackedFault unreachable;
     private final PeriodicWorker worker;
     private final LatestHaproxyState reading = new LatestHaproxyState();
-    private final WorkerChangeTracker workerWatch = new WorkerChangeTracker(this::wake);
-    private final SharedHaproxyPoll sharedReading = new SharedHaproxyPoll(this::wake);
+    private final HaproxyWorkerPidTracker workerWatch = new HaproxyWorkerPidTracker(this::wake);
+    private final CombinedStateAndStatsPoll sharedReading = new CombinedStateAndStatsPoll(this::wake);
     private final AtomicReference<@Nullable PendingPlan> waiting = new AtomicReference<>();
     private final AtomicBoolean looking = new AtomicBoolean();
     // The worker that a reload waits for; a reading is not repeated for one that follows the plan already.
     private volatile long awaited = NO_WORKER;
-    private volatile @Nullable AppliedPlan proof;
+    private volatile @Nullable WorkerSyncConfirmation proof;
     private volatile long followedBy = NO_WORKER;
     private volatile long delivered;
     private volatile boolean stopped;
     private volatile boolean up;
-    private volatile Optional<DryRunCommands> withheld = Optional.empty();
+    private volatile Optional<DryRunCommandReporter> withheld = Optional.empty();
 
     // Only the applier's thread uses the fields from here on.
     private final HaproxyPollSchedule schedule;
@@ -89,11 +89,11 @@ public final class HaproxyPlanApplier implements Stage {
     public HaproxyPlanApplier(
             RuntimeSocket socket,
             HaproxyConfigLocator configuration,
-            PreviousRunOverrides earlier,
+            ServerOverridesBeforeRestart earlier,
             EventSink events,
             ReconcileMetricsListener listener,
             FirstMeeting meeting,
-            SinglePrimaryChangeListener primaryListener,
+            PrimaryFailoverListener primaryListener,
             ClockAndSleeper ticks) {
         this.ticks = ticks;
         this.schedule = new HaproxyPollSchedule(ticks);
@@ -145,7 +145,7 @@ public final class HaproxyPlanApplier implements Stage {
     }
 
     /** Returns the plan that is proven to be in force; empty if the worker or the plan is new, or HAProxy is gone. */
-    public Optional<AppliedPlan> proven() {
+    public Optional<WorkerSyncConfirmation> proven() {
         return Optional.ofNullable(proof);
     }
 
@@ -153,11 +153,11 @@ public final class HaproxyPlanApplier implements Stage {
         return reading;
     }
 
-    public WorkerChangeTracker workerWatch() {
+    public HaproxyWorkerPidTracker workerWatch() {
         return workerWatch;
     }
 
-    public SharedHaproxyPoll sharedReading() {
+    public CombinedStateAndStatsPoll sharedReading() {
         return sharedReading;
     }
 
@@ -168,11 +168,11 @@ public final class HaproxyPlanApplier implements Stage {
 
     /** Makes the applier send no command, and say what it would have sent. Call it before the start. */
     public void onlyObserve() {
-        withheld = Optional.of(new DryRunCommands(events));
+        withheld = Optional.of(new DryRunCommandReporter(events));
     }
 
     /** Returns what was not sent; empty unless the applier only observes. */
-    public Optional<DryRunCommands> withheld() {
+    public Optional<DryRunCommandReporter> withheld() {
         return withheld;
     }
 
@@ -210,7 +210,7 @@ public final class HaproxyPlanApplier implements Stage {
 
     /** Runs one turn of the applier: the work that is due, or was requested since the last turn. */
     void turn() {
-        Optional<SharedHaproxyPoll.Answers> shared = sharedReading.collect();
+        Optional<CombinedStateAndStatsPoll.Answers> shared = sharedReading.collect();
         try {
             workerWatch.throwTimeout();
             step(ticks.nanos(), shared);
@@ -242,7 +242,7 @@ public final class HaproxyPlanApplier implements Stage {
 
     /** A full reading of many servers would hold up the passive checks. */
     private boolean sharesReadings() {
-        return isWatched() && !schedule.isReplaying() && reading.bound().size() <= SharedHaproxyPoll.FEW_SERVERS;
+        return isWatched() && !schedule.isReplaying() && reading.bound().size() <= CombinedStateAndStatsPoll.FEW_SERVERS;
     }
 
     /** Returns true if a plan or a reading is waiting. While HAProxy is silent, neither is a reason to retry sooner. */
@@ -250,7 +250,7 @@ public final class HaproxyPlanApplier implements Stage {
         return up && (waiting.get() != null || looking.get());
     }
 
-    private void step(long now, Optional<SharedHaproxyPoll.Answers> shared) throws IOException {
+    private void step(long now, Optional<CombinedStateAndStatsPoll.Answers> shared) throws IOException {
         PendingPlan next = upToDate(waiting.getAndSet(null));
         if (next != null) {
             current = current == null || tried ? next : PendingPlan.newest(current, next);
@@ -323,7 +323,7 @@ public final class HaproxyPlanApplier implements Stage {
         now.map(ActualState::worker).ifPresent(this::notice);
         now.ifPresent(state -> reading.update(new HaproxyStats(state, stateSync.binding(), readAt)));
         if (wanted == null || outcome == null) {
-            proof = new AppliedPlan(workerPid, 0);
+            proof = new WorkerSyncConfirmation(workerPid, 0);
             followedBy = workerPid;
             return false;
         }
@@ -332,7 +332,7 @@ public final class HaproxyPlanApplier implements Stage {
         // Do not count the plan as applied if a command was refused just after a reload. The refusal may have come from
         // the old worker, which lacks the new servers.
         boolean shown = outcome.proven() && !(outcome.refused() && schedule.isReplaying());
-        proof = shown ? new AppliedPlan(workerPid, wanted.plan().sequence()) : null;
+        proof = shown ? new WorkerSyncConfirmation(workerPid, wanted.plan().sequence()) : null;
         followedBy = shown ? workerPid : followedBy;
         if (shown) {
             startWait.followed(wanted.plan());

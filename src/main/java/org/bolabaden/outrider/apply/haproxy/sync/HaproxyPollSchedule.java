@@ -38,7 +38,7 @@ final class HaproxyPollSchedule {
         return fullPassAt - ticks.nanos();
     }
 
-    /** Returns the time after which the applier no longer waits for a {@link SharedHaproxyPoll}. */
+    /** Returns the time after which the applier no longer waits for a {@link CombinedStateAndStatsPoll}. */
     long nanosToOwnReading() {
         return nanosToFullPass() + LONGEST_DEFERRAL;
     }

@@ -14,8 +14,8 @@ import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
-import org.bolabaden.outrider.apply.haproxy.desired.PlanToHaproxyTranslator;
-import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.DesiredStateCalculator;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
@@ -49,21 +49,21 @@ final class HaproxyReconciler {
     private final HaproxyWarnings warnings;
     private final AddServerCommandBuilder additions;
     private final RemovedServerDrainTracker removed;
-    private final SinglePrimaryChangeListener primaryListener;
+    private final PrimaryFailoverListener primaryListener;
     private final PrimarySwitchDetector switches = new PrimarySwitchDetector();
     private final HealthCheckTypeDetector checks = new HealthCheckTypeDetector();
     private final OutriderOverrideTracker changed;
     private final ForcedDownServers holds = new ForcedDownServers();
     private final ServersEjectedByOutrider removals = new ServersEjectedByOutrider();
     private final ManuallyEnabledServers operatorReturns = new ManuallyEnabledServers();
-    private final UntrackedOverrideDetector returning;
+    private final LeftoverServerOverrideDetector returning;
     private final CommandSender sender;
     private final DriftDetector drift;
     private final HaproxyConfigLocator configuration;
-    private final PreviousRunOverrides earlier;
-    private final DeadMansSwitch atOurEnd;
+    private final ServerOverridesBeforeRestart earlier;
+    private final UndoOnExitCommands atOurEnd;
     private final ListeningPorts ports;
-    private final PlanToHaproxyTranslator translator = new PlanToHaproxyTranslator(checks);
+    private final DesiredStateCalculator translator = new DesiredStateCalculator(checks);
     private @Nullable ActualState actual;
     private HaproxyCheckTimings written = HaproxyCheckTimings.NONE;
     private List<String> steered = List.of();
@@ -74,18 +74,18 @@ final class HaproxyReconciler {
     HaproxyReconciler(
             RuntimeSocket socket,
             HaproxyConfigLocator configuration,
-            PreviousRunOverrides earlier,
+            ServerOverridesBeforeRestart earlier,
             EventSink events,
             ReconcileMetricsListener listener,
-            SinglePrimaryChangeListener primaryListener,
+            PrimaryFailoverListener primaryListener,
             ClockAndSleeper ticks) {
         this.changed = new OutriderOverrideTracker(configuration.isRendered());
-        this.returning = new UntrackedOverrideDetector(changed);
+        this.returning = new LeftoverServerOverrideDetector(changed);
         this.socket = socket;
         this.ticks = ticks;
         this.configuration = configuration;
         this.earlier = earlier;
-        this.atOurEnd = new DeadMansSwitch(socket, ticks);
+        this.atOurEnd = new UndoOnExitCommands(socket, ticks);
         this.ports = new ListeningPorts(socket);
         this.listener = listener;
         this.rejected = new RejectedCommands(events);
@@ -115,7 +115,7 @@ final class HaproxyReconciler {
     }
 
     /** Returns the mapping of the registry's backends to HAProxy's servers from the last sync. */
-    RegistryToHaproxyMapping binding() {
+    ServiceToHaproxyMapping binding() {
         return translator.mapping();
     }
 
@@ -217,7 +217,7 @@ final class HaproxyReconciler {
     }
 
     /** Compares HAProxy with the plan, and sends nothing. */
-    Outcome observe(Plan plan, DryRunCommands withheld) throws IOException {
+    Outcome observe(Plan plan, DryRunCommandReporter withheld) throws IOException {
         ActualState found = actual != null ? actual : refresh();
         DesiredState desired = desired(plan, found);
         ReconciliationSnapshot compared = new ReconciliationSnapshot(
@@ -328,9 +328,9 @@ final class HaproxyReconciler {
                 removals.ended(desired, state, written, checks, now));
         List<Command> difference = ServerDiff.difference(desired, state, limits);
         List<Command> todo = new ArrayList<>(additions.completed(difference, plan, binding(), state, delivered));
-        OrphanedOverrideCleanup.find(changed.handWritten(), plan, desired, binding())
+        UnmanagedServerRestorer.find(changed.handWritten(), plan, desired, binding())
                 .forEach((ref, change) -> state.server(ref)
-                        .ifPresent(server -> todo.addAll(OrphanedOverrideCleanup.undo(change, server))));
+                        .ifPresent(server -> todo.addAll(UnmanagedServerRestorer.undo(change, server))));
         todo.removeIf(holds::isFutile);
         Set<ServerRef> returned = operatorReturns.recent(desired, state, changed, now);
         todo.removeIf(command -> command instanceof Command.HealthDown && returned.contains(command.server()));

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
-import org.bolabaden.outrider.apply.haproxy.desired.ServiceDerivedBackendNames;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.AuxiliaryBackendNames;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -21,13 +21,13 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  * @param binding maps the registry's services and backends to HAProxy's names
  * @param readAt the {@link System#nanoTime()} of the reading
  */
-public record HaproxyStats(ActualState state, RegistryToHaproxyMapping binding, long readAt) {
+public record HaproxyStats(ActualState state, ServiceToHaproxyMapping binding, long readAt) {
     /** Returns the totals of the backends that take the service's clients; empty if HAProxy has none. */
     public Optional<TrafficTotals> of(ServiceName service) {
         String own = binding.backends().get(service);
         return own == null
                 ? Optional.empty()
-                : TrafficTotals.sum(rows(ServiceDerivedBackendNames.forClients(own)
+                : TrafficTotals.sum(rows(AuxiliaryBackendNames.forClients(own)
                         .map(name -> state.backendStats().get(name))));
     }
 
@@ -44,7 +44,7 @@ public record HaproxyStats(ActualState state, RegistryToHaproxyMapping binding, 
         String own = binding.backends().get(backend.id().service());
         if (own != null && backend.local()) {
             servers.add(new ServerRef(
-                    ServiceDerivedBackendNames.local(own), backend.id().serverName()));
+                    AuxiliaryBackendNames.local(own), backend.id().serverName()));
         }
         return TrafficTotals.sum(
                 rows(servers.stream().map(server -> state.serverStats().get(server))));

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
-import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -38,7 +38,7 @@ final class HaproxyWarnings {
      * @param delivered the number of the last plan whose files are written and live, or cannot be: a backend that is
      *     missing before may be about to come with them
      */
-    void observe(Plan plan, RegistryToHaproxyMapping mapping, long delivered) {
+    void observe(Plan plan, ServiceToHaproxyMapping mapping, long delivered) {
         missingSince.keySet().retainAll(plan.services().keySet());
         reportedMissing.retain(missingSince.keySet());
         for (ServicePlan service : plan.services().values()) {

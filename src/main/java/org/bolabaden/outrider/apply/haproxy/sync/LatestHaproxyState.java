@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.support.observe.ObservableValue;
@@ -22,11 +22,11 @@ public final class LatestHaproxyState {
 
     private volatile Map<String, BackendId> bound = Map.of();
     /** The mapping of backends to servers when HAProxy stopped answering; null if it never did. */
-    private volatile @Nullable RegistryToHaproxyMapping lost;
+    private volatile @Nullable ServiceToHaproxyMapping lost;
     // False until the first plan has mapped HAProxy's servers to the registry's backends.
     private volatile boolean compared;
     // Only the applier's thread uses the next two fields.
-    private RegistryToHaproxyMapping mapping = RegistryToHaproxyMapping.NONE;
+    private ServiceToHaproxyMapping mapping = ServiceToHaproxyMapping.NONE;
     private boolean everRead;
 
     /**
@@ -62,7 +62,7 @@ public final class LatestHaproxyState {
      */
     public BackendsReceivingTraffic proxies(boolean alone) {
         HaproxyStats now = read.get().orElse(null);
-        RegistryToHaproxyMapping before = lost;
+        ServiceToHaproxyMapping before = lost;
         if (now != null && compared) {
             return new ServersInRotation(Optional.of(now.state()), now.binding(), alone);
         }
@@ -88,7 +88,7 @@ public final class LatestHaproxyState {
     }
 
     /** Notes that a plan was compared with HAProxy, by this mapping. */
-    void compared(RegistryToHaproxyMapping next) {
+    void compared(ServiceToHaproxyMapping next) {
         compared = true;
         if (next.equals(mapping) && !bound.isEmpty()) {
             return;
@@ -100,7 +100,7 @@ public final class LatestHaproxyState {
         bound = Map.copyOf(inverted);
     }
 
-    void fellSilent(RegistryToHaproxyMapping last) {
+    void fellSilent(ServiceToHaproxyMapping last) {
         lost = last;
         workerEnded();
         read.set(Optional.empty());

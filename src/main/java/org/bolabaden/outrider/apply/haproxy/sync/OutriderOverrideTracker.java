@@ -11,9 +11,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
-import org.bolabaden.outrider.apply.haproxy.desired.HandWrittenBackendWeights;
-import org.bolabaden.outrider.apply.haproxy.desired.OutriderWeightWatermark;
-import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.UserBackendWeightPolicy;
+import org.bolabaden.outrider.apply.haproxy.desired.RecognizableWeightScaler;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
@@ -133,7 +133,7 @@ final class OutriderOverrideTracker {
         boolean agrees = server.ready()
                 && !server.is(Order.SERVE_AS_IF_UP)
                 && server.weight().value() == now.weight();
-        if ((agrees && now.weight() != now.initialWeight()) || OutriderWeightWatermark.isMarked(now)) {
+        if ((agrees && now.weight() != now.initialWeight()) || RecognizableWeightScaler.isMarked(now)) {
             adoptWeight(now);
         }
         own(now.ref(), server);
@@ -179,7 +179,7 @@ final class OutriderOverrideTracker {
         actual.byBackend().forEach((backend, servers) -> {
             if (userFiles.has(backend)) {
                 servers.stream()
-                        .filter(now -> RegistryToHaproxyMapping.isOurs(now.ref().server()) && !now.disabledInFile())
+                        .filter(now -> ServiceToHaproxyMapping.isOurs(now.ref().server()) && !now.disabledInFile())
                         .forEach(now -> change(
                                 now.ref(),
                                 before -> before.withAdmin(now.admin())
@@ -215,7 +215,7 @@ final class OutriderOverrideTracker {
                         pool.servers().stream().map(DesiredState.Server::ref), pool.unlisted().keySet().stream()))
                 .flatMap(ref -> actual.server(ref).stream())
                 .filter(now -> hasForeignWeight(now)
-                        && HandWrittenBackendWeights.fixesTheScale(now)
+                        && UserBackendWeightPolicy.fixesTheScale(now)
                         && !actual.backup(now.ref()))
                 .map(now -> now.ref().backend())
                 .collect(Collectors.toSet());
@@ -224,7 +224,7 @@ final class OutriderOverrideTracker {
     /** A script that has saved our mark, and sets it again later, means the full weight by it. */
     boolean hasOurWeight(ServerState server) {
         return of(server.ref()).weight().equals(Optional.of(server.weight()))
-                || OutriderWeightWatermark.isMarked(server);
+                || RecognizableWeightScaler.isMarked(server);
     }
 
     /** Records the server's present weight as ours. */

@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
-import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.plan.Plan;
@@ -19,7 +19,7 @@ import org.bolabaden.outrider.plan.Plan;
  */
 public record ReconciliationSnapshot(
         Plan plan,
-        RegistryToHaproxyMapping mapping,
+        ServiceToHaproxyMapping mapping,
         DesiredState desired,
         ActualState actual,
         Set<Command> lostAtAKill,

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
-import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
@@ -126,7 +126,7 @@ final class ServerDiff {
                 phases.prepare.add(new SetWeight(server.ref(), server.weight()));
             }
             if (pool.handWritten()) {
-                UserServerCommandPlanner.comeIn(server.ref(), phases.in);
+                HandWrittenBackendCommandPlanner.comeIn(server.ref(), phases.in);
             } else {
                 phases.in.add(new SetState(server.ref(), Admin.READY));
             }
@@ -147,7 +147,7 @@ final class ServerDiff {
         // Checks are enabled only on servers that we added; an operator's "disable health" on other servers stands.
         if (now.checkConfigured()
                 && !now.checkEnabled()
-                && RegistryToHaproxyMapping.isOurs(server.ref().server())
+                && ServiceToHaproxyMapping.isOurs(server.ref().server())
                 && !pool.handWritten()) {
             phases.prepare.add(new EnableHealth(server.ref()));
         }
@@ -195,7 +195,7 @@ final class ServerDiff {
     }
 
     private void handWritten(DesiredState.Server server, ServerState now, Turns phases, boolean exclusive) {
-        UserServerCommandPlanner handWritten = new UserServerCommandPlanner(limits, exclusive);
+        HandWrittenBackendCommandPlanner handWritten = new HandWrittenBackendCommandPlanner(limits, exclusive);
         if (server.ready()) {
             handWritten.ready(server, now, phases.in);
             weigh(server.weight(), now, phases);

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
-import org.bolabaden.outrider.support.files.MonitoredStateWriter;
+import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.observe.Event;
@@ -31,7 +31,7 @@ final class ServerOverridesFile implements AutoCloseable {
 
     private final Path path;
     private final EventSink events;
-    private final MonitoredStateWriter writer;
+    private final FailureReportingStateWriter writer;
     private final BackgroundWriter disk = new BackgroundWriter("haproxy-changes-file");
     private @Nullable Map<ServerRef, OutriderServerOverride> saved;
 
@@ -64,7 +64,7 @@ final class ServerOverridesFile implements AutoCloseable {
     ServerOverridesFile(Path stateDirectory, EventSink events) {
         this.path = stateDirectory.resolve(NAME);
         this.events = events;
-        this.writer = new MonitoredStateWriter(
+        this.writer = new FailureReportingStateWriter(
                 events, "a restart now would mistake Outrider's changes in HAProxy for an operator's");
     }
 

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckSuggestions;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
-import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
-import org.bolabaden.outrider.apply.haproxy.desired.ServiceDerivedBackendNames;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.AuxiliaryBackendNames;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -39,12 +39,12 @@ import org.jspecify.annotations.Nullable;
  */
 record ServersInRotation(
         Optional<ActualState> actual,
-        RegistryToHaproxyMapping binding,
+        ServiceToHaproxyMapping binding,
         boolean alone,
         Map<String, List<ServerState>> byBackend,
         Map<Integer, List<ServerState>> usersByPort)
         implements BackendsReceivingTraffic {
-    ServersInRotation(Optional<ActualState> actual, RegistryToHaproxyMapping binding, boolean alone) {
+    ServersInRotation(Optional<ActualState> actual, ServiceToHaproxyMapping binding, boolean alone) {
         this(
                 actual,
                 binding,
@@ -67,7 +67,7 @@ record ServersInRotation(
             // Traefik chooses between the local container and the hop.
             return Served.AS_PLANNED;
         }
-        boolean neverMet = actual.isEmpty() && binding.equals(RegistryToHaproxyMapping.NONE);
+        boolean neverMet = actual.isEmpty() && binding.equals(ServiceToHaproxyMapping.NONE);
         if (backend == null && !(alone && (neverMet || service.service().section() == ServicesYamlSection.TCP))) {
             return Served.AS_PLANNED;
         }
@@ -117,7 +117,7 @@ record ServersInRotation(
                 .filter(ref -> !now.serverStats().containsKey(ref))
                 .collect(Collectors.toSet());
         Set<ServerRef> chosen = chosen(backend, now, standby);
-        return chosen.isEmpty() ? chosen(ServiceDerivedBackendNames.edge(backend), now, standby) : chosen;
+        return chosen.isEmpty() ? chosen(AuxiliaryBackendNames.edge(backend), now, standby) : chosen;
     }
 
     /** Returns the servers of a backend that can get the next session, including those that an operator wrote. */

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.desired.BackendServerLines;
-import org.bolabaden.outrider.apply.haproxy.desired.HandWrittenBackendWeights;
+import org.bolabaden.outrider.apply.haproxy.desired.UserBackendWeightPolicy;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -41,7 +41,7 @@ public final class BalancingConfigReader {
         // Different weights in the registry replace the file's.
         boolean byRegistry =
                 service.backends().stream().map(Backend::weight).distinct().count() > 1;
-        boolean fixed = !HandWrittenBackendWeights.spreads(row.algorithm())
+        boolean fixed = !UserBackendWeightPolicy.spreads(row.algorithm())
                 || read.weightedByOthers().contains(name);
         return new PoolBalancingConfig(fixed, byRegistry ? Map.of() : weights, dedicated);
     }

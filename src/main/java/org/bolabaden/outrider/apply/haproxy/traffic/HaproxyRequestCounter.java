@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.haproxy.desired.ServiceDerivedBackendNames;
+import org.bolabaden.outrider.apply.haproxy.desired.AuxiliaryBackendNames;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.TrafficTotals;
@@ -130,7 +130,7 @@ public final class HaproxyRequestCounter {
     private static OfService of(String backend, TrafficTotals totals, Map<String, RequestCounts> grown) {
         RequestCounts sum = grown.isEmpty()
                 ? RequestCounts.NONE
-                : ServiceDerivedBackendNames.forClients(backend)
+                : AuxiliaryBackendNames.forClients(backend)
                         .map(name -> grown.getOrDefault(name, RequestCounts.NONE))
                         .reduce(RequestCounts.NONE, RequestCounts::plus);
         return new OfService(totals.timed(sum), totals.http(), totals.sessions());

@@ -9,9 +9,9 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.apply.haproxy.sync.DryRunChanges;
-import org.bolabaden.outrider.apply.haproxy.sync.DryRunCommands;
+import org.bolabaden.outrider.apply.haproxy.sync.DryRunCommandReporter;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
-import org.bolabaden.outrider.apply.haproxy.sync.SharedHaproxyPoll;
+import org.bolabaden.outrider.apply.haproxy.sync.CombinedStateAndStatsPoll;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.observe.Event;
@@ -29,7 +29,7 @@ import org.bolabaden.outrider.support.observe.TimerCoalescer;
  * at least half a second.
  *
  * <p>Each reading also tells which worker answers, which spares the {@link HaproxyPlanApplier} its own question. The reading that is nearest
- * to the applier's periodic pass is a {@link SharedHaproxyPoll}.
+ * to the applier's periodic pass is a {@link CombinedStateAndStatsPoll}.
  */
 public final class PassiveChecks implements Stage {
     private static final long SHORTEST_PAUSE = Duration.ofMillis(100).toNanos();
@@ -45,7 +45,7 @@ public final class PassiveChecks implements Stage {
     private final HaproxyPlanApplier applier;
     private final TrafficCountersListener listener;
     private final BackendResponseCounter responses;
-    private final TriggeredCheckRateLimiter limit = new TriggeredCheckRateLimiter();
+    private final ExtraHealthCheckRateLimiter limit = new ExtraHealthCheckRateLimiter();
     private final DryRunObserver observer = new DryRunObserver();
     private final PeriodicWorker worker;
     private Map<String, ServerCounters> before = Map.of();
@@ -77,7 +77,7 @@ public final class PassiveChecks implements Stage {
         long began = System.nanoTime();
         Map<String, ServerCounters> earlier = before;
         Optional<WorkerInfo> answering = Optional.empty();
-        Optional<DryRunChanges> withheld = applier.withheld().map(DryRunCommands::changes);
+        Optional<DryRunChanges> withheld = applier.withheld().map(DryRunCommandReporter::changes);
         try {
             answering = look(began);
         } catch (IOException gone) {
@@ -110,7 +110,7 @@ public final class PassiveChecks implements Stage {
             return Optional.empty();
         }
         Map<String, ServerCounters> earlier = before;
-        Optional<SharedHaproxyPoll.Order> order = applier.sharedReading().dueBy(now + pause / 2);
+        Optional<CombinedStateAndStatsPoll.Order> order = applier.sharedReading().dueBy(now + pause / 2);
         before = order.isPresent() ? reader.readFor(order.get()) : reader.read(bound.keySet());
         before.forEach((server, counters) -> {
             ServerCounters then = earlier.get(server);

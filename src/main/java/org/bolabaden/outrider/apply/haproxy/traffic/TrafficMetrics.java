@@ -11,7 +11,7 @@ import org.bolabaden.outrider.apply.haproxy.sync.HaproxyStats;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.support.observe.LabelSet;
+import org.bolabaden.outrider.support.observe.PrometheusLabelSet;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 
 /**
@@ -35,7 +35,7 @@ public record TrafficMetrics(Supplier<Optional<HaproxyStats>> statistics, Suppli
     private static final double MILLIS = 1e3;
 
     /** The labels and traffic counters of one service or backend. */
-    private record Counted(LabelSet labels, TrafficTotals traffic) {
+    private record Counted(PrometheusLabelSet labels, TrafficTotals traffic) {
         MetricsWriter in(MetricsWriter out) {
             return out.sample().labels(labels);
         }

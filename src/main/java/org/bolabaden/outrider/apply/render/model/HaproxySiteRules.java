@@ -140,7 +140,7 @@ final class HaproxySiteRules {
      */
     private void remove(Collection<String> headers) {
         headers.forEach(header -> rules.add("http-request del-header "
-                + ProxyConfigQuoting.haproxy(HeaderNameVariants.regex(List.of(header))) + " -m reg"));
+                + ProxyConfigQuoting.haproxy(SpoofableHeaderSpellings.regex(List.of(header))) + " -m reg"));
     }
 
     /**

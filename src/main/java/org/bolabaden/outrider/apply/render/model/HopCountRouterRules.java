@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
-import org.bolabaden.outrider.config.registry.routes.TrustedForwardingSecrets;
+import org.bolabaden.outrider.config.registry.routes.TrustedNodeToNodeRequestSecrets;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
@@ -41,8 +41,8 @@ public record HopCountRouterRules(
         ClientIpRequirements terms,
         Optional<RouteForwardingPlan.Guard> guard,
         List<String> peers,
-        TrustedForwardingSecrets marks,
-        Optional<NodeForwardingSecret> inTurn) {
+        TrustedNodeToNodeRequestSecrets marks,
+        Optional<NodeToNodeRequestSecret> inTurn) {
     static final String ONCE = header(NodeForwardingHeaders.HEADER, NodeForwardingHeaders.FIRST);
     static final String TWICE = header(NodeForwardingHeaders.HEADER, NodeForwardingHeaders.LAST);
     private static final String HOPPED = "(" + ONCE + " || " + TWICE + ")";
@@ -145,7 +145,7 @@ public record HopCountRouterRules(
 
     /** Returns the Traefik condition that a request has some node's mark, or the tag or the address of a known node. */
     private String fromNode() {
-        String tags = marks.all().stream().map(NodeForwardingSecret::tag).collect(Collectors.joining("|"));
+        String tags = marks.all().stream().map(NodeToNodeRequestSecret::tag).collect(Collectors.joining("|"));
         return any(Stream.concat(
                 Stream.of(
                         "HeaderRegexp(`" + NodeForwardingHeaders.MARK + "`, `^" + NodeForwardingHeaders.MARK_PREFIX

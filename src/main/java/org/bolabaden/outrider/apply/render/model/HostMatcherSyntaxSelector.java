@@ -76,7 +76,7 @@ public final class HostMatcherSyntaxSelector {
     OfRoute ofRoute(
             HostNameOrWildcard host,
             RouteForwardingPlan variant,
-            ForwardingRouterEntryPoint entryPoint,
+            PeerForwardingEntryPoint entryPoint,
             boolean onlyHere,
             Optional<String> resolver) {
         return host.isPattern() && variant.scheme() == EntryPointScheme.HTTPS
@@ -88,7 +88,7 @@ public final class HostMatcherSyntaxSelector {
     private OfRoute ofPattern(
             HostNameOrWildcard pattern,
             RouteForwardingPlan variant,
-            ForwardingRouterEntryPoint entryPoint,
+            PeerForwardingEntryPoint entryPoint,
             Optional<String> resolver) {
         boolean own = entryPoint.tls() || variant.tlsOptions().isPresent();
         Optional<EntryPointTls> inherited = tlsAt(entryPoint.entryPoint()).filter(_ -> !own);
@@ -107,7 +107,7 @@ public final class HostMatcherSyntaxSelector {
     private OfRoute ofName(
             String host,
             RouteForwardingPlan variant,
-            ForwardingRouterEntryPoint entryPoint,
+            PeerForwardingEntryPoint entryPoint,
             boolean onlyHere,
             Optional<String> resolver) {
         boolean own = entryPoint.tls() || variant.tlsOptions().isPresent();
@@ -148,7 +148,7 @@ public final class HostMatcherSyntaxSelector {
     }
 
     /** Chooses for a router that refuses a host, and gives it its owner's TLS options unless a router of the user's has others. */
-    OfRoute ofRefusal(String host, String options, ForwardingRouterEntryPoint entryPoint) {
+    OfRoute ofRefusal(String host, String options, PeerForwardingEntryPoint entryPoint) {
         return Optional.ofNullable(entryPoints.get(entryPoint.entryPoint()))
                 .flatMap(at -> followingTheUser(host, options, at, Optional.empty()))
                 .orElseGet(() -> new OfRoute(

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
-import org.bolabaden.outrider.health.drain.SiteClosure;
+import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.HostName;
@@ -53,7 +53,7 @@ record MaintenanceModelFactory(
                     withOtherEntryPoints(entrances(service, closure).toList(), new HostNameOrWildcard(closure.host()));
             for (int index = 0; index < entrances.size(); index++) {
                 Entrance at = entrances.get(index);
-                String name = SiteClosure.router(service) + (index == 0 ? "" : ":" + index);
+                String name = MaintenancePageSettings.router(service) + (index == 0 ? "" : ":" + index);
                 routers.add(new MaintenanceModel.ClosingRouter(
                         name, service.value(), at.rule(), at.entryPoint(), at.tls(), at.options()));
             }
@@ -103,7 +103,7 @@ record MaintenanceModelFactory(
                 : "";
     }
 
-    private Stream<Entrance> entrances(ServiceName name, SiteClosure closure) {
+    private Stream<Entrance> entrances(ServiceName name, MaintenancePageSettings closure) {
         ServicePlan planned = plan.services().get(name);
         if (planned == null) {
             HostNameOrWildcard host = new HostNameOrWildcard(closure.host());
@@ -127,7 +127,7 @@ record MaintenanceModelFactory(
                         Stream.concat(
                                 openAbove(route.host().text(), route.rule(), variant.scheme(), variant.priority()),
                                 variant.except().stream()));
-        return ForwardingRouterEntryPoint.of(variant.scheme(), route.here(), settings.traefik())
+        return PeerForwardingEntryPoint.of(variant.scheme(), route.here(), settings.traefik())
                 .map(at -> {
                     HostMatcherSyntaxSelector.OfRoute tls = beside.forms()
                             .ofRoute(
@@ -144,7 +144,7 @@ record MaintenanceModelFactory(
                 });
     }
 
-    private Optional<Entrance> ofRemoved(SiteClosure closure, EntryPointScheme scheme) {
+    private Optional<Entrance> ofRemoved(MaintenancePageSettings closure, EntryPointScheme scheme) {
         HostNameOrWildcard host = new HostNameOrWildcard(closure.host());
         String rule = !host.isPattern()
                 ? whole(host)
@@ -158,7 +158,7 @@ record MaintenanceModelFactory(
                                         closure.rule().length()),
                                 wantedBelow(host)));
 
-        return ForwardingRouterEntryPoint.of(scheme, plan.forwarding().here(), settings.traefik())
+        return PeerForwardingEntryPoint.of(scheme, plan.forwarding().here(), settings.traefik())
                 .map(found -> at(found.entryPoint(), scheme == EntryPointScheme.HTTPS, rule));
     }
 

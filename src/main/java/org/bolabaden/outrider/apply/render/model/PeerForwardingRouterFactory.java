@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -135,7 +135,7 @@ final class PeerForwardingRouterFactory {
 
     private Optional<PeerForwardingRouter> router(
             ServicePlan plan, DiscoveredRoute route, RouteForwardingPlan variant) {
-        return ForwardingRouterEntryPoint.of(variant.scheme(), route.here(), settings)
+        return PeerForwardingEntryPoint.of(variant.scheme(), route.here(), settings)
                 .map(entryPoint -> router(plan, route, variant, entryPoint));
     }
 
@@ -143,7 +143,7 @@ final class PeerForwardingRouterFactory {
             ServicePlan plan,
             DiscoveredRoute route,
             RouteForwardingPlan variant,
-            ForwardingRouterEntryPoint entryPoint) {
+            PeerForwardingEntryPoint entryPoint) {
         List<ServerPlan> others = others(plan, variant);
         Optional<NodeForwardingConfig.Listener> listener = variant.hopKind() == RouteForwardingPlan.HopKind.HEADERS
                         || hasLostAllCopies(plan)
@@ -243,7 +243,7 @@ final class PeerForwardingRouterFactory {
     }
 
     /** Returns the mark of the node whose copy serves, if the copies serve one at a time and this node has one. */
-    private Optional<NodeForwardingSecret> inTurn(ServicePlan plan, List<ServerPlan> others) {
+    private Optional<NodeToNodeRequestSecret> inTurn(ServicePlan plan, List<ServerPlan> others) {
         if (!plan.service().copies().takesTurns() || !plan.service().hasLocal()) {
             return Optional.empty();
         }

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
@@ -46,8 +46,8 @@ final class PeerHopModelFactory {
         return new HopModel(
                 listener.map(own -> own.bind().toString()).orElse(""),
                 listener.map(NodeForwardingConfig.Listener::key).orElse(""),
-                forwarding.marks().own().map(NodeForwardingSecret::header).orElse(""),
-                forwarding.marks().own().map(NodeForwardingSecret::tag).orElse(""),
+                forwarding.marks().own().map(NodeToNodeRequestSecret::header).orElse(""),
+                forwarding.marks().own().map(NodeToNodeRequestSecret::tag).orElse(""),
                 listener.flatMap(NodeForwardingConfig.Listener::ca)
                         .map(Object::toString)
                         .orElse(""),
@@ -216,7 +216,7 @@ final class PeerHopModelFactory {
         NodeForwardingConfig forwarding = plan.forwarding();
         boolean byRouter = routers.checksTlsOptionsByRouter(settings);
         return Stream.concat(forwarding.closed().stream(), withheld(plan))
-                .flatMap(closed -> ForwardingRouterEntryPoint.of(closed.scheme(), forwarding.here(), settings)
+                .flatMap(closed -> PeerForwardingEntryPoint.of(closed.scheme(), forwarding.here(), settings)
                         .map(entryPoint -> refusal(closed, entryPoint, byRouter, routers.forms()))
                         .stream())
                 .toList();
@@ -251,7 +251,7 @@ final class PeerHopModelFactory {
      */
     private static HopModel.Refusal refusal(
             NodeForwardingConfig.Closed closed,
-            ForwardingRouterEntryPoint entryPoint,
+            PeerForwardingEntryPoint entryPoint,
             boolean byRouter,
             HostMatcherSyntaxSelector forms) {
         Optional<HostMatcherSyntaxSelector.OfRoute> tls = byRouter

@@ -82,7 +82,7 @@ public final class TemplateModelBuilder {
      * HAProxy template gets the {@code global} section.
      */
     public static Function<Template, TemplateModel> of(
-            NodeSettings settings, String registryVersion, Plan plan, LocalTraefikModel traefik) {
+            NodeSettings settings, String registryVersion, Plan plan, TraefikRouterPlanProvider traefik) {
         return of(settings, registryVersion, plan, traefik, new Kept());
     }
 
@@ -96,7 +96,7 @@ public final class TemplateModelBuilder {
     }
 
     public static Function<Template, TemplateModel> of(
-            NodeSettings settings, String registryVersion, Plan plan, LocalTraefikModel traefik, Kept kept) {
+            NodeSettings settings, String registryVersion, Plan plan, TraefikRouterPlanProvider traefik, Kept kept) {
         List<Service> services =
                 plan.services().values().stream().map(ServicePlan::service).toList();
         TraefikRouterPlan routers = traefik.routers(settings, registryVersion, services);

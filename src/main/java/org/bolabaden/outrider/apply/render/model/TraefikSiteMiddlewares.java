@@ -78,7 +78,7 @@ final class TraefikSiteMiddlewares {
         String headers = auth.headers().isEmpty()
                 ? ""
                 : ", authResponseHeaders: " + list(auth.headers().stream()) + ", authResponseHeadersRegex: "
-                        + ProxyConfigQuoting.yaml("(?i)" + HeaderNameVariants.regex(auth.headers()));
+                        + ProxyConfigQuoting.yaml("(?i)" + SpoofableHeaderSpellings.regex(auth.headers()));
         add(
                 ":forward",
                 "forwardAuth",
@@ -88,7 +88,7 @@ final class TraefikSiteMiddlewares {
     /** Adds the other spellings of these headers without a value, so that Traefik removes them. */
     private static Map<String, String> withoutOtherSpellings(Map<String, String> headers) {
         Map<String, String> all = new LinkedHashMap<>(headers);
-        headers.keySet().stream().flatMap(HeaderNameVariants::others).forEach(other -> all.put(other, ""));
+        headers.keySet().stream().flatMap(SpoofableHeaderSpellings::others).forEach(other -> all.put(other, ""));
         return all;
     }
 

@@ -101,18 +101,18 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
 
     /** Checks the candidates, and reads the files beside them unless the caller has done so. */
     private List<String> ofAll(List<CandidateConfigFile> ours, Optional<ProviderDirectory> alreadyRead) {
-        Map<Path, FileFindings> findings = new LinkedHashMap<>();
+        Map<Path, ConfigFileProblems> findings = new LinkedHashMap<>();
         List<DynamicConfigFile> readable = new ArrayList<>();
         for (CandidateConfigFile candidate : ours) {
             Path output = place(candidate);
-            FileFindings own = new FileFindings(candidate.template().output());
+            ConfigFileProblems own = new ConfigFileProblems(candidate.template().output());
             findings.put(output, own);
             DynamicConfigFile.read(output, candidate.text(), own).ifPresent(readable::add);
         }
         boolean allRead = readable.size() == ours.size();
         TraefikVersionAndSyntax currentDialect = dialect.get();
         for (DynamicConfigFile file : readable) {
-            FileFindings own = findings.getOrDefault(file.path(), new FileFindings(file.path()));
+            ConfigFileProblems own = findings.getOrDefault(file.path(), new ConfigFileProblems(file.path()));
             ValueTypeCheck.check(file.root(), currentDialect.version(), own);
             // The meaning of a file is checked only if its shape is right; otherwise it would be guesswork.
             if (own.lines().isEmpty()) {
@@ -144,7 +144,7 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
     }
 
     private static List<String> problemsAlone(Path file, String text, TraefikVersionAndSyntax dialect) {
-        FileFindings findings = new FileFindings(file);
+        ConfigFileProblems findings = new ConfigFileProblems(file);
         DynamicConfigFile.read(file, text, findings).ifPresent(read -> {
             ValueTypeCheck.check(read.root(), dialect.version(), findings);
             if (findings.lines().isEmpty()) {
@@ -170,7 +170,7 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
         if (DynamicConfigFile.isTemplated(text)) {
             names.add("the output of its Go templates ('{{')");
         }
-        DynamicConfigFile.read(Path.of(""), text, new FileFindings(Path.of(""))).ifPresent(file -> {
+        DynamicConfigFile.read(Path.of(""), text, new ConfigFileProblems(Path.of(""))).ifPresent(file -> {
             for (ConfigElementKind kind : ConfigElementKind.values()) {
                 file.defined(kind).keySet().forEach(name -> names.add(kind.noun() + " '" + name + "'"));
             }
@@ -197,7 +197,7 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
             ProviderDirectory siblings,
             boolean complete,
             TraefikVersionAndSyntax dialect,
-            FileFindings findings) {
+            ConfigFileProblems findings) {
         List<DynamicConfigFile> all = new ArrayList<>(List.of(file));
         all.addAll(siblings.files());
         ProviderDefinitionIndex definitions = new ProviderDefinitionIndex(all, complete, named.get());
@@ -217,7 +217,7 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
         return parents;
     }
 
-    private static void duplicates(DynamicConfigFile file, ProviderDefinitionIndex others, FileFindings findings) {
+    private static void duplicates(DynamicConfigFile file, ProviderDefinitionIndex others, ConfigFileProblems findings) {
         for (ConfigElementKind kind : UNIQUE) {
             file.defined(kind)
                     .forEach((name, entry) -> others.find(kind, name)

@@ -24,12 +24,12 @@ final class HttpSectionCheck {
     private static final Set<String> SCHEMES = Set.of("http", "https", "h2c");
 
     private final ProviderDefinitionIndex definitions;
-    private final FileFindings findings;
+    private final ConfigFileProblems findings;
     private final UndefinedReferenceCheck references;
     private final TraefikVersionAndSyntax dialect;
 
     private HttpSectionCheck(
-            ProviderDefinitionIndex definitions, TraefikVersionAndSyntax dialect, FileFindings findings) {
+            ProviderDefinitionIndex definitions, TraefikVersionAndSyntax dialect, ConfigFileProblems findings) {
         this.dialect = dialect;
         this.definitions = definitions;
         this.findings = findings;
@@ -41,7 +41,7 @@ final class HttpSectionCheck {
             ProviderDefinitionIndex definitions,
             Set<String> parents,
             TraefikVersionAndSyntax dialect,
-            FileFindings findings) {
+            ConfigFileProblems findings) {
         HttpSectionCheck check = new HttpSectionCheck(definitions, dialect, findings);
         each(file, ConfigElementKind.HTTP_ROUTER, (name, line, router) -> check.router(name, line, router, parents));
         each(file, ConfigElementKind.HTTP_SERVICE, check::service);

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 
 /** One result of an import: a service for services.yaml, or the reason why a container or router gets none. */
-public sealed interface ImportResult permits ServiceDraft, ImportResult.ByPort, ImportResult.LeftOut {
+public sealed interface ImportResult permits ImportedServiceDraft, ImportResult.ByPort, ImportResult.LeftOut {
     /** The name of the container or router, and where it was found. */
     String from();
 

@@ -42,14 +42,14 @@ public final class ServicesYamlWriter {
     /** The name of the service that has each host and path, or each server name at a port. */
     private final Map<String, String> places = new HashMap<>();
 
-    private final Map<String, ServiceDraft> drafts = new TreeMap<>();
+    private final Map<String, ImportedServiceDraft> drafts = new TreeMap<>();
     private final Map<String, Set<String>> origins = new HashMap<>();
     private final List<ImportResult.LeftOut> leftOut = new ArrayList<>();
     /**
      * The tcp services that have a guard and could not be imported. Other services at their ports would get their
      * connections, and so are made to refuse all clients.
      */
-    private final List<ServiceDraft> lostAtPorts = new ArrayList<>();
+    private final List<ImportedServiceDraft> lostAtPorts = new ArrayList<>();
 
     private ServicesYamlWriter(Registry existing) {
         this.existing = existing;
@@ -78,7 +78,7 @@ public final class ServicesYamlWriter {
                 .forEach(one -> text.ports.add(((ImportResult.ByPort) one).published()));
         for (ImportResult finding : findings) {
             switch (finding) {
-                case ServiceDraft draft -> text.add(draft);
+                case ImportedServiceDraft draft -> text.add(draft);
                 case ImportResult.ByPort one -> text.add(one);
                 case ImportResult.LeftOut out -> text.leftOut.add(out);
             }
@@ -89,8 +89,8 @@ public final class ServicesYamlWriter {
     }
 
     private void add(ImportResult.ByPort found) {
-        ServiceDraft draft =
-                new ServiceDraft(found.from(), found.name(), new RuleHostsAndPaths(List.of("*"), List.of()));
+        ImportedServiceDraft draft =
+                new ImportedServiceDraft(found.from(), found.name(), new RuleHostsAndPaths(List.of("*"), List.of()));
         draft.backend(found.backend());
         found.closedBy().forEach(draft::close);
         if (names.contains(found.name().toLowerCase(Locale.ROOT))) {
@@ -101,7 +101,7 @@ public final class ServicesYamlWriter {
         }
     }
 
-    private void add(ServiceDraft draft) {
+    private void add(ImportedServiceDraft draft) {
         if (draft.isTcp()) {
             draft.keys.put(
                     "port", draft.keys.has("port") ? draft.keys.path("port").asInt() : freePort(draft));
@@ -128,7 +128,7 @@ public final class ServicesYamlWriter {
         }
     }
 
-    private Optional<String> mistake(String name, ServiceDraft draft) {
+    private Optional<String> mistake(String name, ImportedServiceDraft draft) {
         return RegistryTextValidator.mistake((draft.isTcp() ? "tcp:\n" : "http:\n") + entry(name, draft));
     }
 
@@ -138,7 +138,7 @@ public final class ServicesYamlWriter {
      *
      * @return the mistake that remains without any key: in the hosts, paths, port or backends
      */
-    private Optional<String> dropRefusedKeys(String name, ServiceDraft draft) {
+    private Optional<String> dropRefusedKeys(String name, ImportedServiceDraft draft) {
         ObjectNode wanted = draft.keys.deepCopy();
         draft.keys.retain("port");
         Optional<String> lasting = mistake(name, draft);
@@ -157,8 +157,8 @@ public final class ServicesYamlWriter {
      * Adds a draft's backends to the service that takes the same requests. If services.yaml has that service already,
      * the missing backends are only named.
      */
-    private void join(String name, ServiceDraft draft) {
-        ServiceDraft first = drafts.get(name);
+    private void join(String name, ImportedServiceDraft draft) {
+        ImportedServiceDraft first = drafts.get(name);
         if (first == null) {
             Set<String> there = existing.services().values().stream()
                     .filter(service -> service.isCalled(name))
@@ -188,7 +188,7 @@ public final class ServicesYamlWriter {
         }
     }
 
-    private void leave(ServiceDraft draft, String reason) {
+    private void leave(ImportedServiceDraft draft, String reason) {
         boolean guardsHosts = draft.isGuarded() && !draft.isTcp();
         leftOut.add(new ImportResult.LeftOut(
                 draft.from(), reason, guardsHosts ? Set.copyOf(draft.reach.hosts()) : Set.of()));
@@ -197,7 +197,7 @@ public final class ServicesYamlWriter {
         }
     }
 
-    private void closeAtItsPort(ServiceDraft lost) {
+    private void closeAtItsPort(ImportedServiceDraft lost) {
         drafts.values().stream()
                 .filter(draft -> draft.isTcp() && draft.keys.path("port").equals(lost.keys.path("port")))
                 .forEach(draft -> draft.close("the access control of " + lost.from()));
@@ -219,7 +219,7 @@ public final class ServicesYamlWriter {
                         .forEach(draft -> draft.close("the access control of " + out.from())));
     }
 
-    private String freeName(ServiceDraft draft) {
+    private String freeName(ImportedServiceDraft draft) {
         String host = draft.reach.hosts().getFirst();
         String wanted = draft.isTcp()
                 ? draft.name
@@ -234,7 +234,7 @@ public final class ServicesYamlWriter {
         return name;
     }
 
-    private int freePort(ServiceDraft draft) {
+    private int freePort(ImportedServiceDraft draft) {
         int published = TextNode.valueOf(
                         draft.backends.iterator().next().asText().replaceFirst(".*:", ""))
                 .asInt();
@@ -262,7 +262,7 @@ public final class ServicesYamlWriter {
         return text.toString();
     }
 
-    private String entry(String name, ServiceDraft draft) {
+    private String entry(String name, ImportedServiceDraft draft) {
         StringBuilder text = new StringBuilder(
                 "  " + scalar(name) + ":     " + comment(String.join(", ", origins.getOrDefault(name, Set.of()))));
         draft.notes.forEach(note -> text.append("    ").append(comment(note)));

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.apply.haproxy.cfg.HealthCheckConverter;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 import org.bolabaden.outrider.apply.haproxy.cfg.UnimportedConfigLines;
-import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
+import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 
 /** Converts the settings of a backend of haproxy.cfg into keys of services.yaml. Pure. */
 final class BackendSettingsConverter {
@@ -22,7 +22,7 @@ final class BackendSettingsConverter {
     private static final Duration SHORTEST = Duration.ofSeconds(1);
     private static final Duration LONGEST = Duration.ofDays(24);
 
-    private final ServiceDraft draft = ServiceDraft.part();
+    private final ImportedServiceDraft draft = ImportedServiceDraft.part();
 
     private BackendSettingsConverter() {}
 
@@ -31,7 +31,7 @@ final class BackendSettingsConverter {
      *
      * @param http whether the frontend speaks HTTP
      */
-    static ServiceDraft take(ProxySection section, UnimportedConfigLines lines, boolean http) {
+    static ImportedServiceDraft take(ProxySection section, UnimportedConfigLines lines, boolean http) {
         BackendSettingsConverter keys = new BackendSettingsConverter();
         Optional<Line> server = lines.takeLast("timeout server \\S+");
         Optional<Line> tunnel = lines.takeLast("timeout tunnel \\S+");

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult;
 import org.bolabaden.outrider.cli.importing.draft.RuleHostsAndPaths;
-import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
+import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 
 /**
  * Converts the rules at one port of a haproxy.cfg, or at a pair of HTTP and HTTPS ports, into services. Pure.
@@ -32,16 +32,16 @@ final class FrontendConverter {
     private static final int SAMPLES_OF_A_PATH = 4;
 
     private final String file;
-    private final FrontendPortGroup entrance;
+    private final FrontendRoutingSimulator entrance;
     private final Map<List<String>, ServiceImportCandidate> services = new LinkedHashMap<>();
     private final Set<String> unserved = new LinkedHashSet<>();
 
-    private FrontendConverter(String file, FrontendPortGroup entrance) {
+    private FrontendConverter(String file, FrontendRoutingSimulator entrance) {
         this.file = file;
         this.entrance = entrance;
     }
 
-    static List<ImportResult> of(String file, FrontendPortGroup entrance) {
+    static List<ImportResult> of(String file, FrontendRoutingSimulator entrance) {
         FrontendConverter made = new FrontendConverter(file, entrance);
         List<Acl.Host> hostTests = entrance.tests(Acl.Host.class).distinct().toList();
         List<Acl.Path> pathTests = entrance.tests(Acl.Path.class).distinct().toList();
@@ -117,7 +117,7 @@ final class FrontendConverter {
     }
 
     private static List<Object> alike(ServiceImportCandidate place) {
-        ServiceDraft draft = place.fate().draft();
+        ImportedServiceDraft draft = place.fate().draft();
         return List.of(place.fate().line(), draft.keys, draft.backends, draft.notes);
     }
 

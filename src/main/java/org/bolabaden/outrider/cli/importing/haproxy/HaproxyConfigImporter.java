@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult;
-import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
+import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.cli.importing.haproxy.HaproxyRule.Action;
 
 /** Finds the services in a haproxy.cfg, and names each section and line that none of them stands for. Pure. */
@@ -39,14 +39,14 @@ public final class HaproxyConfigImporter {
     }
 
     public List<ImportResult> read() {
-        List<HaproxyListener> listeners = sections.stream()
+        List<HaproxyFrontendPort> listeners = sections.stream()
                 .filter(section -> section.isFrontend() && !section.isDisabled())
-                .flatMap(section -> HaproxyListener.of(proxy(section, section.isHttp())).stream())
+                .flatMap(section -> HaproxyFrontendPort.of(proxy(section, section.isHttp())).stream())
                 .toList();
-        List<HaproxyListener> web = listeners.stream()
+        List<HaproxyFrontendPort> web = listeners.stream()
                 .filter(listener -> listener.frontend().section().isHttp())
                 .toList();
-        found.addAll(new HttpListenerSelector(file, this::services).read(web, this::leadsToServers));
+        found.addAll(new PublicFrontendPortSelector(file, this::services).read(web, this::leadsToServers));
         listeners.stream()
                 .filter(listener -> !listener.frontend().section().isHttp())
                 .forEach(listener -> found.addAll(services(List.of(listener))));
@@ -65,20 +65,20 @@ public final class HaproxyConfigImporter {
         return Optional.ofNullable(backends.get(name)).map(section -> proxy(section, http));
     }
 
-    private boolean leadsToServers(HaproxyListener listener) {
+    private boolean leadsToServers(HaproxyFrontendPort listener) {
         return listener.frontend()
                 .targets()
                 .flatMap(name -> backend(name, true).stream())
                 .anyMatch(backend -> !backend.asBackend().backends.isEmpty());
     }
 
-    private List<ImportResult> services(List<HaproxyListener> listeners) {
+    private List<ImportResult> services(List<HaproxyFrontendPort> listeners) {
         boolean http = listeners.getFirst().frontend().section().isHttp();
-        return FrontendConverter.of(file, new FrontendPortGroup(listeners, name -> backend(name, http)));
+        return FrontendConverter.of(file, new FrontendRoutingSimulator(listeners, name -> backend(name, http)));
     }
 
-    private Stream<ServiceDraft> drafts() {
-        return found.stream().filter(ServiceDraft.class::isInstance).map(ServiceDraft.class::cast);
+    private Stream<ImportedServiceDraft> drafts() {
+        return found.stream().filter(ImportedServiceDraft.class::isInstance).map(ImportedServiceDraft.class::cast);
     }
 
     private static boolean isProxy(ProxySection section) {
@@ -98,7 +98,7 @@ public final class HaproxyConfigImporter {
     private void nameTheRest() {
         Set<String> pools = drafts().map(draft -> draft.pool).collect(Collectors.toSet());
         Set<String> named = found.stream()
-                .flatMap(one -> one instanceof ServiceDraft draft
+                .flatMap(one -> one instanceof ImportedServiceDraft draft
                         ? draft.notes.stream()
                         : Stream.of(((ImportResult.LeftOut) one).reason()))
                 .flatMap(note -> NAMED_LINE.matcher(note).results().map(number -> number.group(1)))

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
+import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.cli.importing.haproxy.Acl.Truth;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 
@@ -38,7 +38,7 @@ final class IpAllowlistConverter {
     }
 
     /** Restricts the imported service's {@code allow} list to the addresses that are also in these ranges. */
-    static void narrow(ServiceDraft draft, List<String> ranges) {
+    static void narrow(ImportedServiceDraft draft, List<String> ranges) {
         List<String> before =
                 draft.keys.path("allow").valueStream().map(JsonNode::asText).toList();
         List<String> both = before.isEmpty()
@@ -47,7 +47,7 @@ final class IpAllowlistConverter {
                         .distinct()
                         .toList();
         draft.keys.remove("allow");
-        draft.list("allow", both.isEmpty() ? List.of(ServiceDraft.NO_CLIENT) : both);
+        draft.list("allow", both.isEmpty() ? List.of(ImportedServiceDraft.NO_CLIENT) : both);
     }
 
     private static Stream<String> within(List<String> some, List<String> others) {

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 import org.bolabaden.outrider.apply.haproxy.cfg.UnimportedConfigLines;
-import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
+import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.cli.importing.haproxy.HaproxyRule.Action;
 
 /**
@@ -21,8 +21,8 @@ record ParsedProxySection(
         ProxySection section,
         List<HaproxyRule> rules,
         List<Line> binds,
-        ServiceDraft asFrontend,
-        ServiceDraft asBackend,
+        ImportedServiceDraft asFrontend,
+        ImportedServiceDraft asBackend,
         List<Line> unknown) {
     private static final int LINES_IN_A_COMMENT = 8;
 
@@ -34,7 +34,7 @@ record ParsedProxySection(
     static ParsedProxySection of(ProxySection section, boolean http) {
         UnimportedConfigLines lines = new UnimportedConfigLines(section);
         lines.take(IgnorableDirectives.SETTLED);
-        ServiceDraft common = ServiceDraft.part();
+        ImportedServiceDraft common = ImportedServiceDraft.part();
         List<Line> noticeable = lines.take(IgnorableDirectives.NOTICEABLE);
         for (int at = 0; at < noticeable.size(); at += LINES_IN_A_COMMENT) {
             common.lacks(noticeable.stream()
@@ -47,11 +47,11 @@ record ParsedProxySection(
         if (compresses && http) {
             common.keys.put("compress", true);
         }
-        List<HaproxyRule> rules = RuleReader.take(section, lines, http);
+        List<HaproxyRule> rules = HaproxyRuleReader.take(section, lines, http);
         List<Line> binds = section.isFrontend() ? lines.take("bind .+") : List.of();
         // Read backend settings in frontends too. A frontend inherits them from "defaults" without effect, and they
         // would otherwise count as unknown lines.
-        ServiceDraft backend = BackendSettingsConverter.take(section, lines, http);
+        ImportedServiceDraft backend = BackendSettingsConverter.take(section, lines, http);
         lines.rest().forEach(line -> common.close(line.toString()));
         backend.adopt(common);
         Stream<Line> unknownRules = rules.stream()

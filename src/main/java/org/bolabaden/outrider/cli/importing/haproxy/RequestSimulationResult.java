@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
-import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
+import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.cli.importing.haproxy.HaproxyRule.Action;
 
 /**
@@ -14,15 +14,15 @@ import org.bolabaden.outrider.cli.importing.haproxy.HaproxyRule.Action;
  * @param backend the backend whose servers get the request; empty if none does
  * @param draft the resulting keys and comments; must not be changed, since many sample requests share this object
  */
-record RequestSimulationResult(Optional<Line> line, String backend, boolean toHttps, ServiceDraft draft) {
+record RequestSimulationResult(Optional<Line> line, String backend, boolean toHttps, ImportedServiceDraft draft) {
     /**
      * Converts the rules that a sample request has passed.
      *
      * @param backends gives the backend of each name, if the file has it and it is not disabled
      */
     static RequestSimulationResult of(
-            RequestSimulation walk, HaproxyListener listener, Function<String, Optional<ParsedProxySection>> backends) {
-        ServiceDraft draft = ServiceDraft.part();
+            RequestSimulation walk, HaproxyFrontendPort listener, Function<String, Optional<ParsedProxySection>> backends) {
+        ImportedServiceDraft draft = ImportedServiceDraft.part();
         Optional<Line> line = walk.end().map(HaproxyRule::line);
         Optional<ParsedProxySection> backend = walk.backend()
                 .flatMap(backends)
@@ -46,7 +46,7 @@ record RequestSimulationResult(Optional<Line> line, String backend, boolean toHt
         return new RequestSimulationResult(line, backend.get().section().name(), false, draft);
     }
 
-    private static void explain(RequestSimulation walk, ServiceDraft draft) {
+    private static void explain(RequestSimulation walk, ImportedServiceDraft draft) {
         walk.end()
                 .map(rule -> rule.line()
                         + switch (rule.action()) {
@@ -98,7 +98,7 @@ record RequestSimulationResult(Optional<Line> line, String backend, boolean toHt
     }
 
     RequestSimulationResult copy() {
-        ServiceDraft own = ServiceDraft.part();
+        ImportedServiceDraft own = ImportedServiceDraft.part();
         own.adopt(draft);
         return new RequestSimulationResult(line, backend, toHttps, own);
     }

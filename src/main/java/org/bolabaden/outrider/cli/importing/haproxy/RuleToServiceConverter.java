@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
-import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
+import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.cli.importing.haproxy.Acl.Truth;
 
 /**
@@ -14,7 +14,7 @@ import org.bolabaden.outrider.cli.importing.haproxy.Acl.Truth;
  *
  * @param listener the port at which the request came in
  */
-record RuleToServiceConverter(HaproxyListener listener, ServiceDraft draft) {
+record RuleToServiceConverter(HaproxyFrontendPort listener, ImportedServiceDraft draft) {
     /**
      * A temporary key that holds a stripped prefix while requests are compared. {@link ServiceImportCandidate} turns it into
      * {@code strip_path}.

@@ -10,14 +10,14 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 import org.bolabaden.outrider.apply.haproxy.cfg.UnimportedConfigLines;
-import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
+import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 
 /**
  * Converts the servers of a backend of haproxy.cfg. A service has one check and one protocol, so its servers have to
  * agree. Pure.
  */
-record ServerLineConverter(ServiceDraft draft, boolean http) {
+record ServerLineConverter(ImportedServiceDraft draft, boolean http) {
     private static final Pattern FLAGS = Pattern.compile(
             "(no-)?(check|check-ssl|check-send-proxy|ssl|backup|send-proxy|send-proxy-v2|tfo)|enabled|disabled|no-(sslv3|tlsv1\\d|tls-tickets)");
     private static final String NOTICEABLE =
@@ -43,7 +43,7 @@ record ServerLineConverter(ServiceDraft draft, boolean http) {
     private record Server(Line line, BindOrServerOptions options) {}
 
     /** A {@code default-server} holds for the servers below it. */
-    static void take(ProxySection section, UnimportedConfigLines lines, boolean http, ServiceDraft draft) {
+    static void take(ProxySection section, UnimportedConfigLines lines, boolean http, ImportedServiceDraft draft) {
         List<String> defaults = new ArrayList<>();
         List<Server> servers = new ArrayList<>();
         for (Line line : lines.take(section.isBackend() ? "default-server .+|server .+" : "default-server .+")) {

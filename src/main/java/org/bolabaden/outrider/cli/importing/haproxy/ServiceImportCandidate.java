@@ -5,7 +5,7 @@ import java.util.List;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 import org.bolabaden.outrider.cli.importing.draft.RuleHostsAndPaths;
-import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
+import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 
 /**
  * A candidate service of the haproxy.cfg import: a host and a path, and what HAProxy does with their requests.
@@ -53,20 +53,20 @@ record ServiceImportCandidate(String host, String path, RequestSimulationResult 
      * a service of their own they would reach that of a wildcard host or a shorter path.
      */
     void refuseInside(ServiceImportCandidate wider) {
-        ServiceDraft draft = fate.draft();
+        ImportedServiceDraft draft = fate.draft();
         draft.backends.addAll(wider.fate.draft().backends);
         draft.keys.setAll(wider.fate.draft().keys.deepCopy().retain("port", "certificate"));
-        draft.list("allow", List.of(ServiceDraft.NO_CLIENT));
+        draft.list("allow", List.of(ImportedServiceDraft.NO_CLIENT));
         draft.notes.add(
                 "'allow' blocks all clients on purpose, so that these requests do not fall through to a broader service");
     }
 
     /** Builds the service for services.yaml, for one host and path or for several that HAProxy treats alike. */
-    ServiceDraft draft(String file, HaproxyListener listener, RuleHostsAndPaths reach) {
+    ImportedServiceDraft draft(String file, HaproxyFrontendPort listener, RuleHostsAndPaths reach) {
         ProxySection frontend = listener.frontend().section();
         String name = fate.isServed() ? fate.backend() : frontend.name();
         int line = fate.line().map(Line::number).orElse(frontend.number());
-        ServiceDraft draft = new ServiceDraft(
+        ImportedServiceDraft draft = new ImportedServiceDraft(
                 HaproxyConfigImporter.place(name, file, line),
                 frontend.isHttp() ? "" : name.isEmpty() ? "tcp" : name,
                 reach);

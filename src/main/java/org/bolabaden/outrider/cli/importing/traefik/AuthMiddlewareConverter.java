@@ -2,7 +2,7 @@ package org.bolabaden.outrider.cli.importing.traefik;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
+import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
@@ -10,7 +10,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
  * Converts Traefik's address lists and logins into keys of services.yaml. Each method returns false if the key cannot
  * express the middleware.
  */
-record AuthMiddlewareConverter(MergedTraefikSources setUp, ServiceDraft draft) {
+record AuthMiddlewareConverter(MergedTraefikSources setUp, ImportedServiceDraft draft) {
     boolean allow(String name, UnconvertedKeyTracker keys) {
         List<String> ranges = keys.take("sourceRange").texts();
         if (draft.keys.has("allow") || ranges.isEmpty()) {

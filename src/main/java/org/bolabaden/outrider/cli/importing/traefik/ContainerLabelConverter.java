@@ -31,7 +31,7 @@ final class ContainerLabelConverter {
             "enable docker.network docker.lbswarm docker.allownonrunning swarm.network swarm.lbswarm";
 
     private final Container container;
-    private final PublishedPorts ports;
+    private final ContainerPortResolver ports;
     private final RunningTraefikConfig running;
     private final ObjectNode root;
     private final Map<String, String> unreachable = new HashMap<>();
@@ -40,7 +40,7 @@ final class ContainerLabelConverter {
 
     private ContainerLabelConverter(Container container, String node, RunningTraefikConfig running) {
         this.container = container;
-        this.ports = new PublishedPorts(container, node);
+        this.ports = new ContainerPortResolver(container, node);
         this.running = running;
         this.root = LabelConfigParser.tree(container.labels()).node() instanceof ObjectNode labels
                 ? withLists(labels)
@@ -163,7 +163,7 @@ final class ContainerLabelConverter {
             int inside = ports.inside(port);
             routed.add(inside);
             server.put(protocol == Protocol.HTTP ? "url" : "address", scheme + ports.reached(inside));
-        } catch (PublishedPorts.UnreachableException reason) {
+        } catch (ContainerPortResolver.UnreachableException reason) {
             unreachable.put(
                     service + "@" + LabelConfigParser.PROVIDER,
                     reason.getMessage() + (protocol == Protocol.HTTP ? DISCOVERY : ""));

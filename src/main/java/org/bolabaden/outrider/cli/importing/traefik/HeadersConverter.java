@@ -2,7 +2,7 @@ package org.bolabaden.outrider.cli.importing.traefik;
 
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
+import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
@@ -10,7 +10,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
  *
  * @param name the middleware's name
  */
-record HeadersConverter(String name, UnconvertedKeyTracker keys, ServiceDraft draft) {
+record HeadersConverter(String name, UnconvertedKeyTracker keys, ImportedServiceDraft draft) {
     private static final List<List<String>> FIXED = List.of(
             List.of("frameDeny", "X-Frame-Options", "DENY"),
             List.of("contentTypeNosniff", "X-Content-Type-Options", "nosniff"),

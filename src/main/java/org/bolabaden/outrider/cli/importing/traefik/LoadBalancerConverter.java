@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
+import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
@@ -24,12 +24,12 @@ final class LoadBalancerConverter {
     }
 
     private final MergedTraefikSources setUp;
-    private final ServiceDraft draft;
+    private final ImportedServiceDraft draft;
     private final Set<String> seen = new HashSet<>();
     private final List<Server> servers = new ArrayList<>();
     private final List<String> lost = new ArrayList<>();
 
-    LoadBalancerConverter(MergedTraefikSources setUp, ServiceDraft draft) {
+    LoadBalancerConverter(MergedTraefikSources setUp, ImportedServiceDraft draft) {
         this.setUp = setUp;
         this.draft = draft;
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
+import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
@@ -25,9 +25,9 @@ final class MiddlewareConverter {
             Pattern.compile("\\^?https\\??://([a-z0-9.-]+)/\\(\\.\\*\\)\\$? (https?://[^$ ]+)/\\$\\{?1}?");
 
     private final AuthMiddlewareConverter logins;
-    private final ServiceDraft draft;
+    private final ImportedServiceDraft draft;
 
-    MiddlewareConverter(MergedTraefikSources setUp, ServiceDraft draft) {
+    MiddlewareConverter(MergedTraefikSources setUp, ImportedServiceDraft draft) {
         this.logins = new AuthMiddlewareConverter(setUp, draft);
         this.draft = draft;
     }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.draft.RuleHostsAndPaths;
-import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
+import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
@@ -29,7 +29,7 @@ final class RouterReader {
     private final Router router;
     private final boolean tcp;
     private final List<RouterEntryPoint> entrances;
-    private final ServiceDraft draft;
+    private final ImportedServiceDraft draft;
     private final UnconvertedKeyTracker keys;
 
     private RouterReader(MergedTraefikSources setUp, Router router, String from, RuleHostsAndPaths reach) {
@@ -38,7 +38,7 @@ final class RouterReader {
         this.tcp = router.protocol() == Protocol.TCP;
         this.entrances = RouterEntryPoint.of(router, setUp.settings);
         String name = router.shortName().replaceFirst("@[^@]*$", "");
-        this.draft = new ServiceDraft(from, !tcp ? "" : name.isEmpty() ? "tcp" : name, reach);
+        this.draft = new ImportedServiceDraft(from, !tcp ? "" : name.isEmpty() ? "tcp" : name, reach);
         this.keys = UnconvertedKeyTracker.ofElement(router.definition());
     }
 

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.cli.importing.traefik;
 
 import java.time.Duration;
 import java.util.List;
-import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
+import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
@@ -10,7 +10,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 /**
  * Converts a servers transport of Traefik into keys of services.yaml, which say how the edge connects to the backends.
  */
-record ServersTransportConverter(MergedTraefikSources setUp, ServiceDraft draft) {
+record ServersTransportConverter(MergedTraefikSources setUp, ImportedServiceDraft draft) {
     /**
      * Converts the transport of that name, or the default one of the static configuration.
      *

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.cli.importing.traefik;
 
 import java.util.List;
-import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
+import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
@@ -19,7 +19,7 @@ final class UnconvertedEntryPointSettings {
      * Adds a comment to the imported service for each entry point setting that it loses. If the setting may have kept
      * visitors out, the service refuses all clients. Call this after the middlewares have been converted.
      */
-    static void say(EntryPoint entryPoint, ServiceDraft draft) {
+    static void say(EntryPoint entryPoint, ImportedServiceDraft draft) {
         String of = " of the entry point " + entryPoint.name();
         UnconvertedKeyTracker keys = new UnconvertedKeyTracker(entryPoint.definition());
         keys.harmless(ELSEWHERE + " " + HARMLESS);

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
 import org.bolabaden.outrider.support.files.AtomicFile;
 
 /**
@@ -32,7 +32,7 @@ public final class LocalRegistryReplica {
     private volatile VersionAncestry lineage = VersionAncestry.NONE;
     // The readers of the saved edition's files, for a comparison that does not unpack the edition. Empty until the
     // first comparison.
-    private Map<String, RegistryFileVisibility> readers = Map.of();
+    private Map<String, RegistryFileReadPermission> readers = Map.of();
 
     /**
      * Reads the registry version that an earlier process saved. Without one, the node's files will become the first
@@ -40,7 +40,7 @@ public final class LocalRegistryReplica {
      */
     public LocalRegistryReplica(ConfigurationDirectory files, Path stateDir) {
         this.files = files;
-        this.held = RegistryDistributionSettings.home(stateDir).resolve("edition");
+        this.held = ServicesYamlSyncSettings.home(stateDir).resolve("edition");
         this.incoming = held.resolveSibling("edition-incoming");
         read(held).ifPresent(this::offer);
     }
@@ -75,9 +75,9 @@ public final class LocalRegistryReplica {
     void note(LoadedRegistry loaded, NodeSettings settings, long above, boolean commanded) throws IOException {
         if (edition.filter(known -> known.version().equals(loaded.registry().version()))
                 .isEmpty()) {
-            Map<String, RegistryFileVisibility> now = new TreeMap<>();
+            Map<String, RegistryFileReadPermission> now = new TreeMap<>();
             for (String name : loaded.contents().keySet()) {
-                now.put(name, RegistryFileVisibility.of(base(settings), name));
+                now.put(name, RegistryFileReadPermission.of(base(settings), name));
             }
             save(read(held)
                     .map(before -> before.editedTo(loaded, now, above, commanded))
@@ -92,8 +92,8 @@ public final class LocalRegistryReplica {
     void noteReaders(NodeSettings settings) throws IOException {
         if (readers.isEmpty() || !readers.equals(fewest(readers.keySet(), readers, settings))) {
             RegistryVersionBundle own = own();
-            Map<String, RegistryFileVisibility> now = fewest(own.contents().keySet(), own.readers(), settings);
-            for (Map.Entry<String, RegistryFileVisibility> file : now.entrySet()) {
+            Map<String, RegistryFileReadPermission> now = fewest(own.contents().keySet(), own.readers(), settings);
+            for (Map.Entry<String, RegistryFileReadPermission> file : now.entrySet()) {
                 new RegistryVersionWriter(base(settings)).close(file.getKey(), file.getValue());
             }
             if (!now.equals(own.readers())) {
@@ -103,14 +103,14 @@ public final class LocalRegistryReplica {
         }
     }
 
-    private static Map<String, RegistryFileVisibility> fewest(
-            Set<String> names, Map<String, RegistryFileVisibility> known, NodeSettings settings) throws IOException {
-        Map<String, RegistryFileVisibility> now = new TreeMap<>();
+    private static Map<String, RegistryFileReadPermission> fewest(
+            Set<String> names, Map<String, RegistryFileReadPermission> known, NodeSettings settings) throws IOException {
+        Map<String, RegistryFileReadPermission> now = new TreeMap<>();
         for (String name : names) {
             now.put(
                     name,
-                    RegistryFileVisibility.of(base(settings), name)
-                            .and(known.getOrDefault(name, RegistryFileVisibility.EVERYBODY)));
+                    RegistryFileReadPermission.of(base(settings), name)
+                            .and(known.getOrDefault(name, RegistryFileReadPermission.EVERYBODY)));
         }
         return now;
     }

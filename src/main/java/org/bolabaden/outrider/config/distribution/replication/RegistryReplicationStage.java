@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
-import org.bolabaden.outrider.config.registry.running.RegistryReloadStage;
+import org.bolabaden.outrider.config.registry.running.RegistryReloader;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -33,7 +33,7 @@ public final class RegistryReplicationStage implements Stage {
     private static final Duration LONGEST_TURN = Duration.ofMinutes(5);
 
     private final ConfigurationDirectory files;
-    private final RegistryReloadStage registry;
+    private final RegistryReloader registry;
     private final BooleanSupplier wanted;
     private final ReplicationPeers peers;
     private final Consumer<BooleanSupplier> reload;
@@ -54,7 +54,7 @@ public final class RegistryReplicationStage implements Stage {
     public RegistryReplicationStage(
             ConfigurationDirectory files,
             LocalRegistryReplica replica,
-            RegistryReloadStage registry,
+            RegistryReloader registry,
             BooleanSupplier wanted,
             ReplicationPeers peers,
             Consumer<BooleanSupplier> reload,

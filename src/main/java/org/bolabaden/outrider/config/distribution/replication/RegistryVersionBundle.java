@@ -19,14 +19,14 @@ record RegistryVersionBundle(
         VersionAncestry lineage,
         String source,
         SortedMap<String, byte[]> contents,
-        Map<String, RegistryFileVisibility> readers) {
+        Map<String, RegistryFileReadPermission> readers) {
     RegistryVersionBundle {
         contents = Collections.unmodifiableSortedMap(new TreeMap<>(contents));
         readers = Collections.unmodifiableMap(new TreeMap<>(readers));
     }
 
     /** Returns a registry version without ancestors, for the files of a node that has recorded no version yet. */
-    static RegistryVersionBundle found(LoadedRegistry loaded, Map<String, RegistryFileVisibility> readers) {
+    static RegistryVersionBundle found(LoadedRegistry loaded, Map<String, RegistryFileReadPermission> readers) {
         return new RegistryVersionBundle(
                 edition(1, loaded), VersionAncestry.NONE, loaded.source(), loaded.contents(), readers);
     }
@@ -38,7 +38,7 @@ record RegistryVersionBundle(
      * @param commanded whether a command has made the edit
      */
     RegistryVersionBundle editedTo(
-            LoadedRegistry loaded, Map<String, RegistryFileVisibility> now, long above, boolean commanded) {
+            LoadedRegistry loaded, Map<String, RegistryFileReadPermission> now, long above, boolean commanded) {
         RegistryVersion next = edition(Math.max(edition.generation(), above) + 1, loaded);
         VersionAncestry below = lineage.below(edition);
         return new RegistryVersionBundle(
@@ -55,10 +55,10 @@ record RegistryVersionBundle(
      * Returns the same files with those readers. If a file has fewer readers than before, the result is the next edition, which the peers
      * fetch.
      */
-    RegistryVersionBundle readBy(Map<String, RegistryFileVisibility> now) {
+    RegistryVersionBundle readBy(Map<String, RegistryFileReadPermission> now) {
         boolean closed = now.entrySet().stream()
                 .anyMatch(file ->
-                        file.getValue() != readers.getOrDefault(file.getKey(), RegistryFileVisibility.EVERYBODY));
+                        file.getValue() != readers.getOrDefault(file.getKey(), RegistryFileReadPermission.EVERYBODY));
         RegistryVersion next = new RegistryVersion(edition.generation() + 1, edition.services(), edition.version());
         return new RegistryVersionBundle(
                 closed ? next : edition, closed ? lineage.below(edition) : lineage, source, contents, now);

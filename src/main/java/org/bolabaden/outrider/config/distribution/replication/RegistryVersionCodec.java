@@ -81,12 +81,12 @@ final class RegistryVersionCodec {
         root.path("files")
                 .forEachEntry(
                         (name, bytes) -> contents.put(name, Base64.getDecoder().decode(bytes.asText())));
-        Map<String, RegistryFileVisibility> readers = new TreeMap<>();
+        Map<String, RegistryFileReadPermission> readers = new TreeMap<>();
         root.path("readers")
                 .forEachEntry((name, who) -> readers.put(
                         name,
-                        LowerCaseEnum.of(RegistryFileVisibility.values(), who.asText())
-                                .orElse(RegistryFileVisibility.OWNER)));
+                        LowerCaseEnum.of(RegistryFileReadPermission.values(), who.asText())
+                                .orElse(RegistryFileReadPermission.OWNER)));
         readers.keySet().retainAll(contents.keySet());
         return new RegistryVersionBundle(
                 RegistryVersion.parse(root.path("edition").asText()),

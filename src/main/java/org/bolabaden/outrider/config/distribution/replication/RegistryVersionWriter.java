@@ -33,9 +33,9 @@ record RegistryVersionWriter(Path base) {
             byte[] present = Files.exists(file) ? Files.readAllBytes(file) : null;
             // A file may hold a secret. So a new one is closed to other users if the peer's release does not say who
             // may read it.
-            RegistryFileVisibility readers = next.readers()
+            RegistryFileReadPermission readers = next.readers()
                     .getOrDefault(
-                            name, present == null ? RegistryFileVisibility.GROUP : RegistryFileVisibility.EVERYBODY);
+                            name, present == null ? RegistryFileReadPermission.GROUP : RegistryFileReadPermission.EVERYBODY);
             if (Arrays.equals(present, wanted)) {
                 close(name, readers);
                 continue;
@@ -59,9 +59,9 @@ record RegistryVersionWriter(Path base) {
      * Takes the right to read the file from all but those readers. No file is ever opened to more. The file is written anew, since only its
      * owner could change its mode, and an editor may have made it root's.
      */
-    void close(String name, RegistryFileVisibility readers) throws IOException {
+    void close(String name, RegistryFileReadPermission readers) throws IOException {
         Path file = base.resolve(name);
-        if (Files.exists(file) && RegistryFileVisibility.of(base, name).compareTo(readers) < 0) {
+        if (Files.exists(file) && RegistryFileReadPermission.of(base, name).compareTo(readers) < 0) {
             AtomicFile.replaceUsersFile(file, Files.readAllBytes(file), file, readers::limit);
         }
     }
@@ -70,7 +70,7 @@ record RegistryVersionWriter(Path base) {
      * Writes a conflict copy. It is named as Syncthing does, so that no include matches it and {@code status} and
      * {@code lint} report it.
      */
-    private static Path keepBeside(Path file, byte[] content, RegistryVersion edition, RegistryFileVisibility readers)
+    private static Path keepBeside(Path file, byte[] content, RegistryVersion edition, RegistryFileReadPermission readers)
             throws IOException {
         String name = String.valueOf(file.getFileName());
         int dot = name.lastIndexOf('.') > 0 ? name.lastIndexOf('.') : name.length();

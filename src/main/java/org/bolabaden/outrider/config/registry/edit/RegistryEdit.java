@@ -14,7 +14,7 @@ import java.util.function.BiFunction;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
-import org.bolabaden.outrider.config.registry.running.IntentionalChangeMarker;
+import org.bolabaden.outrider.config.registry.running.RegistryChangeApprovalFile;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.files.AtomicFile;
@@ -99,11 +99,11 @@ public final class RegistryEdit {
     public void write() throws IOException {
         String version = after().version();
         if (!version.equals(before().version())) {
-            new IntentionalChangeMarker(settings.stateDir(), version).note();
+            new RegistryChangeApprovalFile(settings.stateDir(), version).note();
         }
         for (boolean withNodes : new boolean[] {false, true}) {
             for (Map.Entry<String, String> file : texts.entrySet()) {
-                if (NodeReferences.listsNodes(file.getValue()) == withNodes) {
+                if (NodeEntriesYamlEditor.listsNodes(file.getValue()) == withNodes) {
                     write(file.getKey(), file.getValue());
                 }
             }

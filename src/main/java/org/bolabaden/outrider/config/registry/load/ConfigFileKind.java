@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
-import org.bolabaden.outrider.config.registry.load.settings.ConfigDistributionSchema;
+import org.bolabaden.outrider.config.registry.load.settings.ServicesYamlSyncSchema;
 import org.bolabaden.outrider.config.registry.load.settings.NodeSettingsSchema;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
@@ -48,7 +48,7 @@ public enum ConfigFileKind {
                 switch (this) {
                     case SERVICES -> RegistrySchema.ROOT;
                     case WATCHER -> NodeSettingsSchema.FORM;
-                    case DISTRIBUTION -> ConfigDistributionSchema.FORM;
+                    case DISTRIBUTION -> ServicesYamlSyncSchema.FORM;
                 };
         return form.keys().stream().map(Key::name).filter(keys::contains).count();
     }

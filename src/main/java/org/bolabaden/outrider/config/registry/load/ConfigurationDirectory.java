@@ -16,15 +16,15 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.RegistryLoader.Origin;
 import org.bolabaden.outrider.config.registry.load.services.RegistryAssembler;
 import org.bolabaden.outrider.config.registry.load.services.SyncTempFileMatcher;
-import org.bolabaden.outrider.config.registry.load.settings.ConfigDistributionSchema;
+import org.bolabaden.outrider.config.registry.load.settings.ServicesYamlSyncSchema;
 import org.bolabaden.outrider.config.registry.load.settings.NodeSettingsSchema;
 import org.bolabaden.outrider.config.registry.load.settings.TemplateOutputPathValidator;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
 import org.bolabaden.outrider.config.registry.settings.ServicesYamlPermissionCheck;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
+import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 import org.bolabaden.outrider.config.registry.yaml.EnvironmentOverlay;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FileDecodeSettings;
@@ -169,9 +169,9 @@ public final class ConfigurationDirectory {
      *
      * @throws ConfigurationException with every mistake of the file
      */
-    public Optional<RegistryDistributionSettings> distribution() throws ConfigurationException {
+    public Optional<ServicesYamlSyncSettings> distribution() throws ConfigurationException {
         ErrorCollector mistakes = new ErrorCollector();
-        Optional<RegistryDistributionSettings> settings = distribution(mistakes);
+        Optional<ServicesYamlSyncSettings> settings = distribution(mistakes);
         mistakes.throwIfAny();
         return settings;
     }
@@ -189,10 +189,10 @@ public final class ConfigurationDirectory {
     public List<ConfigurationError> lint(Consumer<Registry> found) {
         ErrorCollector mistakes = new ErrorCollector();
         NodeSettings settings = settings(mistakes);
-        Optional<RegistryDistributionSettings> distribution = distribution(mistakes);
+        Optional<ServicesYamlSyncSettings> distribution = distribution(mistakes);
         boolean settingsAlone = !given.isEmpty()
                 && !given.containsKey(ConfigFileKind.SERVICES)
-                && distribution.flatMap(RegistryDistributionSettings::git).isEmpty()
+                && distribution.flatMap(ServicesYamlSyncSettings::git).isEmpty()
                 && Files.notExists(settings.source());
         if (source(settings, distribution).isThere() && !settingsAlone) {
             Registry registry = registry(settings, mistakes).registry();
@@ -269,8 +269,8 @@ public final class ConfigurationDirectory {
         return NodeSettingsSchema.FORM
                 .decode(
                         new EnvironmentOverlay(environment).over(written, NodeSettingsSchema.FORM),
-                        new DecodeContext(mistakes, ownFile()))
-                .or(() -> NodeSettingsSchema.FORM.decode(nothing, new DecodeContext(new ErrorCollector(), ownFile())))
+                        new YamlDecodeCursor(mistakes, ownFile()))
+                .or(() -> NodeSettingsSchema.FORM.decode(nothing, new YamlDecodeCursor(new ErrorCollector(), ownFile())))
                 .orElseThrow(() -> new IllegalStateException("an empty watcher.yaml means the defaults"));
     }
 
@@ -330,13 +330,13 @@ public final class ConfigurationDirectory {
         return loaded;
     }
 
-    private RegistryFileLocator source(NodeSettings settings, Optional<RegistryDistributionSettings> distribution) {
+    private RegistryFileLocator source(NodeSettings settings, Optional<ServicesYamlSyncSettings> distribution) {
         return new RegistryFileLocator(
                 directory,
                 settings,
                 given.containsKey(ConfigFileKind.SERVICES)
-                        ? RegistryDistributionSettings.NONE
-                        : distribution.orElse(RegistryDistributionSettings.NONE));
+                        ? ServicesYamlSyncSettings.NONE
+                        : distribution.orElse(ServicesYamlSyncSettings.NONE));
     }
 
     private RegistryLoader loader(
@@ -353,13 +353,13 @@ public final class ConfigurationDirectory {
                 mistakes);
     }
 
-    private Optional<RegistryDistributionSettings> distribution(ErrorCollector mistakes) {
+    private Optional<ServicesYamlSyncSettings> distribution(ErrorCollector mistakes) {
         Path path = distributionFile();
         return Files.notExists(path)
                 ? Optional.empty()
                 : SourceFile.read(path, mistakes)
-                        .flatMap(file -> read(file, ConfigDistributionSchema.FORM, mistakes))
+                        .flatMap(file -> read(file, ServicesYamlSyncSchema.FORM, mistakes))
                         .flatMap(tree ->
-                                ConfigDistributionSchema.FORM.decode(tree, new DecodeContext(mistakes, ownFile())));
+                                ServicesYamlSyncSchema.FORM.decode(tree, new YamlDecodeCursor(mistakes, ownFile())));
     }
 }

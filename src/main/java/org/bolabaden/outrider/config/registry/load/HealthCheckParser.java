@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
-import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
+import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FileDecodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
@@ -20,8 +20,8 @@ public final class HealthCheckParser {
     public static Optional<Check> parse(String text, Check.Schedule schedule) {
         ErrorCollector mistakes = new ErrorCollector();
         Path nowhere = Path.of("");
-        DecodeContext where =
-                new DecodeContext(mistakes, new FileDecodeSettings(nowhere, KnownConfigKeys::has, Optional.empty()));
+        YamlDecodeCursor where =
+                new YamlDecodeCursor(mistakes, new FileDecodeSettings(nowhere, KnownConfigKeys::has, Optional.empty()));
         return new YamlReader(mistakes, KnownConfigKeys::has)
                 .read(SourceFile.of(nowhere, text.getBytes(StandardCharsets.UTF_8)))
                 .flatMap(tree -> CheckSchema.FORM.decode(tree, where))

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
-import org.bolabaden.outrider.config.registry.load.settings.ConfigDistributionSchema;
+import org.bolabaden.outrider.config.registry.load.settings.ServicesYamlSyncSchema;
 import org.bolabaden.outrider.config.registry.load.settings.NodeSettingsSchema;
 
 /**
@@ -25,7 +25,7 @@ public final class KnownConfigKeys {
 
         private static Set<String> names() {
             Set<String> names = new HashSet<>();
-            List.of(RegistrySchema.ROOT, NodeSettingsSchema.FORM, ConfigDistributionSchema.FORM)
+            List.of(RegistrySchema.ROOT, NodeSettingsSchema.FORM, ServicesYamlSyncSchema.FORM)
                     .forEach(form -> form.schema().findValues("properties").forEach(keys -> add(keys, names)));
             return Set.copyOf(names);
         }

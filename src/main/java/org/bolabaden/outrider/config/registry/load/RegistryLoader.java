@@ -18,11 +18,11 @@ import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.services.IncludePattern;
 import org.bolabaden.outrider.config.registry.load.services.ParsedServicesCache;
-import org.bolabaden.outrider.config.registry.load.services.RawRegistry;
+import org.bolabaden.outrider.config.registry.load.services.DecodedServicesYamlFile;
 import org.bolabaden.outrider.config.registry.load.services.RegistryAssembler;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
 import org.bolabaden.outrider.config.registry.settings.ServicesYamlPermissionCheck;
-import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
+import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FileDecodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
@@ -107,7 +107,7 @@ public final class RegistryLoader {
         return all;
     }
 
-    private void read(Path file, FixedKeyMappingSchema<RawRegistry> form, List<Path> chain) {
+    private void read(Path file, FixedKeyMappingSchema<DecodedServicesYamlFile> form, List<Path> chain) {
         watched.add(file);
         Optional<SourceFile> source =
                 assembly.isTooLarge() || isTooLarge() ? Optional.empty() : open(file, chain.isEmpty());
@@ -116,7 +116,7 @@ public final class RegistryLoader {
         }
         begun.add(realPath(file).orElse(file));
         contents.put(base.relativize(file).toString(), source.get().bytes());
-        Optional<RawRegistry> written = decode(source.get(), form, !chain.isEmpty());
+        Optional<DecodedServicesYamlFile> written = decode(source.get(), form, !chain.isEmpty());
         bytes += source.get().bytes().length;
         if (isTooLarge()) {
             mistakes.add(
@@ -144,13 +144,13 @@ public final class RegistryLoader {
         return bytes > MAX_MIB << 20 || values > MAX_VALUES;
     }
 
-    private Optional<RawRegistry> decode(SourceFile source, FixedKeyMappingSchema<RawRegistry> form, boolean included) {
+    private Optional<DecodedServicesYamlFile> decode(SourceFile source, FixedKeyMappingSchema<DecodedServicesYamlFile> form, boolean included) {
         ErrorCollector own = new ErrorCollector();
         Optional<ParsedServicesCache.Shortened> text = source.text(own).map(earlier.of(source.path())::shorten);
         Optional<Yaml> tree = text.flatMap(some -> new YamlReader(own, context.keys()).parse(source, some.text()));
         NavigableSet<Integer> linesWithFiles = new TreeSet<>();
-        DecodeContext where = new DecodeContext(own, context.telling(place -> linesWithFiles.add(place.line())));
-        Optional<RawRegistry> written = tree.flatMap(read -> form.decode(read, where));
+        YamlDecodeCursor where = new YamlDecodeCursor(own, context.telling(place -> linesWithFiles.add(place.line())));
+        Optional<DecodedServicesYamlFile> written = tree.flatMap(read -> form.decode(read, where));
         if (written.isPresent() && own.none()) {
             Optional<ParsedServicesCache> all = text.orElseThrow()
                     .complete(written.get().services(), tree.orElseThrow().size(), linesWithFiles);
@@ -158,7 +158,7 @@ public final class RegistryLoader {
             all.ifPresentOrElse(
                     services -> files.put(source.path(), services),
                     () -> mistakes.add(SourcePosition.startOf(source.path()), "must be read as a whole"));
-            return all.map(services -> new RawRegistry(written.get().keys(), services.services()));
+            return all.map(services -> new DecodedServicesYamlFile(written.get().keys(), services.services()));
         }
         values += tree.map(Yaml::size).orElse(0);
         if (!own.none()

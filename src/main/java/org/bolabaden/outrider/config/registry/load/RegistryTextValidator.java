@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
-import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
+import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FileDecodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
@@ -24,7 +24,7 @@ public final class RegistryTextValidator {
                 .read(SourceFile.of(Path.of(""), yaml.getBytes(StandardCharsets.UTF_8)))
                 .ifPresent(tree -> RegistrySchema.INCLUDED.decode(
                         tree,
-                        new DecodeContext(
+                        new YamlDecodeCursor(
                                 mistakes,
                                 new FileDecodeSettings(Path.of(""), KnownConfigKeys::has, Optional.empty()))));
         return mistakes.sorted().stream().findFirst().map(ConfigurationError::message);

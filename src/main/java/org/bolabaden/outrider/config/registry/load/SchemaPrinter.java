@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
-import org.bolabaden.outrider.config.registry.load.settings.ConfigDistributionSchema;
+import org.bolabaden.outrider.config.registry.load.settings.ServicesYamlSyncSchema;
 import org.bolabaden.outrider.config.registry.load.settings.NodeSettingsSchema;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 
@@ -26,7 +26,7 @@ public final class SchemaPrinter {
                 switch (name) {
                     case "services" -> Optional.of(RegistrySchema.ROOT);
                     case "watcher" -> Optional.of(NodeSettingsSchema.FORM);
-                    case "distribution" -> Optional.of(ConfigDistributionSchema.FORM);
+                    case "distribution" -> Optional.of(ServicesYamlSyncSchema.FORM);
                     default -> Optional.empty();
                 };
         return form.map(described -> complete(name, described).toPrettyString() + "\n");

@@ -33,7 +33,7 @@ public record DiscoveredRoute(
         HostNameOrWildcard host,
         String askedName,
         String path,
-        InterceptingMiddlewareKind guard,
+        AuthMiddlewarePresence guard,
         boolean http2,
         boolean sticky,
         List<RouteForwardingPlan> variants,
@@ -41,7 +41,7 @@ public record DiscoveredRoute(
         Instant since,
         List<NodeName> apart,
         ReplicaMode copies,
-        Optional<NodeForwardingSecret> mark) {
+        Optional<NodeToNodeRequestSecret> mark) {
     /** Follows the service's name in Traefik, if a file of the user's has a router or a service of that name. */
     public static final String BESIDE_THE_USERS = ":shared";
 

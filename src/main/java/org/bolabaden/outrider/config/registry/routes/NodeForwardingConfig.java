@@ -31,12 +31,12 @@ public record NodeForwardingConfig(
         List<String> peers,
         String authorities,
         TraefikEntryPointNames here,
-        TrustedForwardingSecrets marks,
+        TrustedNodeToNodeRequestSecrets marks,
         Map<ServiceName, List<Target>> waysBack) {
 
     /** The forwarding settings of a node without discovery: no listener, no refused routes and no peers. */
     public static final NodeForwardingConfig NONE = new NodeForwardingConfig(
-            Optional.empty(), List.of(), List.of(), "", TraefikEntryPointNames.UNKNOWN, TrustedForwardingSecrets.NONE);
+            Optional.empty(), List.of(), List.of(), "", TraefikEntryPointNames.UNKNOWN, TrustedNodeToNodeRequestSecrets.NONE);
 
     public NodeForwardingConfig {
         closed = List.copyOf(closed);
@@ -51,7 +51,7 @@ public record NodeForwardingConfig(
             List<String> peers,
             String authorities,
             TraefikEntryPointNames here,
-            TrustedForwardingSecrets marks) {
+            TrustedNodeToNodeRequestSecrets marks) {
         this(listener, closed, peers, authorities, here, marks, Map.of());
     }
 

@@ -53,7 +53,7 @@ public final class NodeForwardingHeaders {
     public static final String OF_NODE = "node";
 
     /**
-     * The header with the sender's {@link NodeForwardingSecret}. HTTP forbids a proxy to pass this header on, so Traefik's rules see
+     * The header with the sender's {@link NodeToNodeRequestSecret}. HTTP forbids a proxy to pass this header on, so Traefik's rules see
      * it and the application does not, which might show it to a visitor. No client has a use for it in a request.
      */
     public static final String MARK = "Proxy-Authenticate";
@@ -61,14 +61,14 @@ public final class NodeForwardingHeaders {
     /** The beginning of the value of {@link #MARK}. */
     public static final String MARK_PREFIX = "Outrider ";
 
-    /** The header with the {@linkplain NodeForwardingSecret#tag tag} of the sender on the hop by headers, since Traefik cannot send a {@link #MARK}. */
+    /** The header with the {@linkplain NodeToNodeRequestSecret#tag tag} of the sender on the hop by headers, since Traefik cannot send a {@link #MARK}. */
     public static final String NODE = "X-Outrider-Node";
 
     private NodeForwardingHeaders() {}
 
     /** Returns the headers for a request of Outrider's own that must be answered by a single node and not forwarded. */
     public static Map<String, String> ofLastHop(
-            String host, ClientIpRequirements terms, Optional<NodeForwardingSecret> mark) {
+            String host, ClientIpRequirements terms, Optional<NodeToNodeRequestSecret> mark) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put(HEADER, LAST);
         headers.put(FOR, host);

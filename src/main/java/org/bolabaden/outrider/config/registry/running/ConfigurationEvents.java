@@ -68,7 +68,7 @@ final class ConfigurationEvents {
      */
     void stay(
             RegistryReloadDecision.Stay stay,
-            Optional<PinnedRegistry> pinned,
+            Optional<RollbackPinnedRegistry> pinned,
             Optional<Registry> before,
             NodeSettings settings) {
         List<Event> news = new ArrayList<>();
@@ -96,7 +96,7 @@ final class ConfigurationEvents {
         news.forEach(events::emit);
     }
 
-    private Optional<Event> rolledBack(PinnedRegistry pinned, String from) {
+    private Optional<Event> rolledBack(RollbackPinnedRegistry pinned, String from) {
         LastGoodRegistry to = pinned.lastGood();
         String text = "rolled back to " + to + "; the next change to services.yaml ends the rollback";
         boolean known = rollback.equals(text);

@@ -125,10 +125,10 @@ public final class RegistryHistory {
     }
 
     /** Returns the pinned generation while a rollback is in force. */
-    public Optional<PinnedRegistry> pinned(NodeSettings settings) {
+    public Optional<RollbackPinnedRegistry> pinned(NodeSettings settings) {
         return pin().flatMap(pin -> find(pin)
                 .flatMap(stored -> load(stored, settings))
-                .map(last -> new PinnedRegistry(last, pin.overrides())));
+                .map(last -> new RollbackPinnedRegistry(last, pin.overrides())));
     }
 
     private Optional<Stored> find(RollbackPinFile pin) {

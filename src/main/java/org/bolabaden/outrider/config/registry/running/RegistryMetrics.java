@@ -12,14 +12,14 @@ import org.bolabaden.outrider.support.observe.Version;
 public final class RegistryMetrics {
     private RegistryMetrics() {}
 
-    public static void register(RegistryReloadStage registry, MeterRegistry meters) {
+    public static void register(RegistryReloader registry, MeterRegistry meters) {
         Gauge.builder("outrider.build.info", () -> 1)
                 .description("Always 1; Outrider's version is in the label.")
                 .tag("version", Version.number())
                 .register(meters);
-        loads(meters, registry, "success", RegistryReloadStage::loads);
-        loads(meters, registry, "failure", RegistryReloadStage::rejections);
-        loads(meters, registry, "held", RegistryReloadStage::holds);
+        loads(meters, registry, "success", RegistryReloader::loads);
+        loads(meters, registry, "failure", RegistryReloader::rejections);
+        loads(meters, registry, "held", RegistryReloader::holds);
         Gauge.builder(
                         "outrider.registry.serving.last.good",
                         registry,
@@ -38,9 +38,9 @@ public final class RegistryMetrics {
 
     private static void loads(
             MeterRegistry meters,
-            RegistryReloadStage registry,
+            RegistryReloader registry,
             String result,
-            java.util.function.ToLongFunction<RegistryReloadStage> count) {
+            java.util.function.ToLongFunction<RegistryReloader> count) {
         FunctionCounter.builder("outrider.registry.loads", registry, stage -> (double) count.applyAsLong(stage))
                 .description("Readings of services.yaml, by result.")
                 .tag("result", result)

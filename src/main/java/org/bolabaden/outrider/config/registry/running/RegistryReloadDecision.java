@@ -56,13 +56,13 @@ sealed interface RegistryReloadDecision {
      */
     static RegistryReloadDecision of(
             Reading reading,
-            Optional<PinnedRegistry> pinned,
+            Optional<RollbackPinnedRegistry> pinned,
             Supplier<Optional<LastGoodRegistry>> before,
             boolean force,
             BiFunction<LastGoodRegistry, Registry, Optional<SuspiciousRegistryChange>> guard)
             throws ConfigurationException {
         Supplier<Optional<LastGoodRegistry>> last =
-                () -> pinned.map(PinnedRegistry::lastGood).or(before);
+                () -> pinned.map(RollbackPinnedRegistry::lastGood).or(before);
         return switch (reading) {
             case Reading.Broken broken -> new Reject(last.get().orElseThrow(broken::mistakes), broken.mistakes());
             case Reading.Good good -> {

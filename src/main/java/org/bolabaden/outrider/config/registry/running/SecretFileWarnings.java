@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.config.registry.load.warnings.SecretPaths;
+import org.bolabaden.outrider.config.registry.load.warnings.SecretFilePaths;
 import org.bolabaden.outrider.support.files.OwnerOnlyPermissions;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -44,7 +44,7 @@ public final class SecretFileWarnings implements Stage {
     /** Checks all secret files that the configuration names now. */
     @Override
     public synchronized void configure(Configuration running) {
-        Map<String, Path> paths = SecretPaths.of(running.settings(), running.registry());
+        Map<String, Path> paths = SecretFilePaths.of(running.settings(), running.registry());
         Set<Path> found = new TreeSet<>();
         paths.forEach((setting, file) -> {
             if (SecretFile.isExposed(file)) {

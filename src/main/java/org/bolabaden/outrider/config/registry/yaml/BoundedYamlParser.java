@@ -111,7 +111,7 @@ public final class BoundedYamlParser<V> {
                 // that it reads of it.
                 .setBufferSize(Math.max(SMALLEST_BUFFER, longestLine(text) / MAX_BUFFERS))
                 .build();
-        this.events = new ParserImpl(settings, new StreamReader(settings, new SurrogateSafeReader(text)));
+        this.events = new ParserImpl(settings, new StreamReader(settings, new SurrogatePairPreservingReader(text)));
         this.resolver = schema.getScalarResolver();
         this.mostValues = mostValues;
         this.builder = builder;

@@ -8,17 +8,17 @@ import java.util.Set;
 /** The decoded values of one mapping, by key. */
 public final class DecodedMapping extends DecodedValueLookup {
     private final Yaml.Mapping mapping;
-    private final DecodeContext where;
+    private final YamlDecodeCursor where;
 
     private DecodedMapping(
-            Yaml.Mapping mapping, DecodeContext where, Map<String, ValueWithPosition<?>> values, Set<String> present) {
+            Yaml.Mapping mapping, YamlDecodeCursor where, Map<String, ValueWithPosition<?>> values, Set<String> present) {
         super(values, present);
         this.mapping = mapping;
         this.where = where;
     }
 
     /** Decodes every key that is present, so that every mistake is reported. */
-    static DecodedMapping decode(Yaml.Mapping mapping, Iterable<Key<?>> keys, DecodeContext where) {
+    static DecodedMapping decode(Yaml.Mapping mapping, Iterable<Key<?>> keys, YamlDecodeCursor where) {
         Map<String, ValueWithPosition<?>> values = new LinkedHashMap<>();
         Set<String> present = new HashSet<>();
         for (Key<?> key : keys) {
@@ -48,7 +48,7 @@ public final class DecodedMapping extends DecodedValueLookup {
         return mapping;
     }
 
-    public DecodeContext where() {
+    public YamlDecodeCursor where() {
         return where;
     }
 }

@@ -17,7 +17,7 @@ public final class ErrorCollector {
             return;
         }
         String text =
-                errors.size() == MAX ? "too many errors, the rest is not shown" : oneLine(DecodeContext.shown(message));
+                errors.size() == MAX ? "too many errors, the rest is not shown" : oneLine(YamlDecodeCursor.shown(message));
         errors.add(new ConfigurationError(place.file(), place.line(), place.column(), text));
     }
 

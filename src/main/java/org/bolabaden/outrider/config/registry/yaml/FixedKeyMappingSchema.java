@@ -64,7 +64,7 @@ public record FixedKeyMappingSchema<T>(
     }
 
     @Override
-    public Optional<T> decode(Yaml value, DecodeContext where) {
+    public Optional<T> decode(Yaml value, YamlDecodeCursor where) {
         if (!(value instanceof Yaml.Mapping written)) {
             where.unexpected(value, expected);
             return Optional.empty();
@@ -83,7 +83,7 @@ public record FixedKeyMappingSchema<T>(
         return build.apply(fields);
     }
 
-    private void refuseUnknown(Yaml.Scalar key, DecodeContext where) {
+    private void refuseUnknown(Yaml.Scalar key, YamlDecodeCursor where) {
         for (Key<?> known : keys) {
             if (known.name().equals(key.text())) {
                 return;

@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public record ListSchema<T>(Schema<T> item, int least, String expected) implements Schema<List<T>> {
     @Override
-    public Optional<List<T>> decode(Yaml value, DecodeContext where) {
+    public Optional<List<T>> decode(Yaml value, YamlDecodeCursor where) {
         if (isOne(value)) {
             return item.decode(value, where).map(List::of);
         }

@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 public record OneOrListSchema<T>(ScalarSchema<T> one) implements Schema<List<T>> {
     @Override
-    public Optional<List<T>> decode(Yaml value, DecodeContext where) {
+    public Optional<List<T>> decode(Yaml value, YamlDecodeCursor where) {
         return value instanceof Yaml.Sequence
                 ? several().decode(value, where)
                 : one.decode(value, where).map(List::of);

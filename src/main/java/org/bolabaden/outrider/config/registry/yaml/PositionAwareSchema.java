@@ -11,9 +11,9 @@ import java.util.function.BiFunction;
  * @param make converts the value; it returns empty after reporting a mistake
  */
 public record PositionAwareSchema<S, T>(
-        Schema<S> form, BiFunction<ValueWithPosition<S>, DecodeContext, Optional<T>> make) implements Schema<T> {
+        Schema<S> form, BiFunction<ValueWithPosition<S>, YamlDecodeCursor, Optional<T>> make) implements Schema<T> {
     @Override
-    public Optional<T> decode(Yaml value, DecodeContext where) {
+    public Optional<T> decode(Yaml value, YamlDecodeCursor where) {
         return form.decode(value, where)
                 .flatMap(written -> make.apply(new ValueWithPosition<>(written, value.place(), where.path()), where));
     }

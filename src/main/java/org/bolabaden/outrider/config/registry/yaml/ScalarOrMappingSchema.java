@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public record ScalarOrMappingSchema<T>(ScalarSchema<T> brief, FixedKeyMappingSchema<T> full) implements Schema<T> {
     @Override
-    public Optional<T> decode(Yaml value, DecodeContext where) {
+    public Optional<T> decode(Yaml value, YamlDecodeCursor where) {
         return switch (value) {
             case Yaml.Scalar scalar when scalar.type() != Yaml.Scalar.Type.NOTHING -> brief.decode(scalar, where);
             case Yaml.Mapping mapping -> full.decode(mapping, where);

@@ -102,7 +102,7 @@ public record ScalarSchema<T>(
 
     /** Decodes a scalar. Unneeded or missing quotes are accepted, because the meaning is still clear. */
     @Override
-    public Optional<T> decode(Yaml value, DecodeContext where) {
+    public Optional<T> decode(Yaml value, YamlDecodeCursor where) {
         if (!(value instanceof Scalar scalar)
                 || scalar.type() == Scalar.Type.NOTHING
                 || scalar.type() == Scalar.Type.VARIABLE) {
@@ -123,7 +123,7 @@ public record ScalarSchema<T>(
         return Optional.empty();
     }
 
-    private void refuse(Scalar scalar, DecodeContext where) {
+    private void refuse(Scalar scalar, YamlDecodeCursor where) {
         boolean shownByName = repeated != Repeated.NONE || scalar.text().contains("${");
         if (shownByName && scalar.variable().isPresent()) {
             where.variable(scalar, expected);

@@ -15,7 +15,7 @@ public interface Schema<T> {
      * Decodes a value, and reports every mistake to {@code where}. After a mistake the result may be empty or partial:
      * the load has failed, and continues only to find other mistakes.
      */
-    Optional<T> decode(Yaml value, DecodeContext where);
+    Optional<T> decode(Yaml value, YamlDecodeCursor where);
 
     /** Returns the value's JSON Schema, as a new tree each time. */
     ObjectNode schema();
@@ -27,7 +27,7 @@ public interface Schema<T> {
      * Returns a schema that converts the decoded value with access to its position. The function returns empty after
      * reporting a mistake.
      */
-    default <R> Schema<R> then(BiFunction<ValueWithPosition<T>, DecodeContext, Optional<R>> make) {
+    default <R> Schema<R> then(BiFunction<ValueWithPosition<T>, YamlDecodeCursor, Optional<R>> make) {
         return new PositionAwareSchema<>(this, make);
     }
 

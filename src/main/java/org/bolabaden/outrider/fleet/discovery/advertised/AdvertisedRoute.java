@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
@@ -40,7 +40,7 @@ public record AdvertisedRoute(
         HostNameOrWildcard host,
         boolean whole,
         Optional<String> path,
-        InterceptingMiddlewareKind guard,
+        AuthMiddlewarePresence guard,
         boolean http2,
         boolean sticky,
         Map<EntryPointScheme, AdvertisedRouter> variants,
@@ -64,7 +64,7 @@ public record AdvertisedRoute(
             HostNameOrWildcard host,
             boolean whole,
             Optional<String> path,
-            InterceptingMiddlewareKind guard,
+            AuthMiddlewarePresence guard,
             boolean http2,
             boolean sticky,
             Map<EntryPointScheme, AdvertisedRouter> variants,
@@ -92,7 +92,7 @@ public record AdvertisedRoute(
      * login.
      */
     public boolean login() {
-        return guard != InterceptingMiddlewareKind.NONE;
+        return guard != AuthMiddlewarePresence.NONE;
     }
 
     public Optional<AdvertisedRouter> variant(EntryPointScheme scheme) {
@@ -122,7 +122,7 @@ public record AdvertisedRoute(
      */
     public Claim.Guard protection() {
         boolean byAddress = variants.values().stream()
-                .anyMatch(variant -> variant.needs().level() != HeaderForwardingRequirements.Level.NOTHING);
+                .anyMatch(variant -> variant.needs().level() != NonProxyProtocolHopConditions.Level.NOTHING);
         return new Claim.Guard(
                 allowed(), guard, byAddress, variant(mainScheme()).orElseThrow().guards());
     }
@@ -166,7 +166,7 @@ public record AdvertisedRoute(
 
     /**
      * Returns this route with what must survive from the previous reading of Traefik: when it was first seen, and
-     * whether it may keep the hop by headers after an upgrade ({@link HeaderForwardingRequirements#excused}).
+     * whether it may keep the hop by headers after an upgrade ({@link NonProxyProtocolHopConditions#excused}).
      */
     AdvertisedRoute after(AdvertisedRoute known) {
         Map<EntryPointScheme, AdvertisedRouter> next = new EnumMap<>(variants);

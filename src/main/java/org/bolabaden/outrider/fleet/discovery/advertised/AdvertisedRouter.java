@@ -18,18 +18,18 @@ public record AdvertisedRouter(
         int priority,
         int highest,
         String tlsOptions,
-        HeaderForwardingRequirements needs,
+        NonProxyProtocolHopConditions needs,
         boolean beforeRedirect,
         List<AccessMiddleware> guards) {
     public AdvertisedRouter {
         guards = guards.stream().sorted().toList();
     }
 
-    public AdvertisedRouter(int priority, int highest, String tlsOptions, HeaderForwardingRequirements needs) {
+    public AdvertisedRouter(int priority, int highest, String tlsOptions, NonProxyProtocolHopConditions needs) {
         this(priority, highest, tlsOptions, needs, false, List.of());
     }
 
-    AdvertisedRouter with(HeaderForwardingRequirements other, int otherHighest) {
+    AdvertisedRouter with(NonProxyProtocolHopConditions other, int otherHighest) {
         return new AdvertisedRouter(priority, otherHighest, tlsOptions, other, beforeRedirect, guards);
     }
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
+import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughAdvertisement;
@@ -35,7 +35,7 @@ public record NodeRouteAdvertisement(
         List<String> closed,
         List<HomeRouter> home,
         Optional<Duration> readTimeout,
-        Optional<TraefikForwardingSettings> facts,
+        Optional<AdvertisedTraefikCapabilities> facts,
         PassthroughAdvertisement passed) {
 
     public NodeRouteAdvertisement {
@@ -53,7 +53,7 @@ public record NodeRouteAdvertisement(
             List<String> closed,
             List<HomeRouter> home,
             Optional<Duration> readTimeout,
-            Optional<TraefikForwardingSettings> facts) {
+            Optional<AdvertisedTraefikCapabilities> facts) {
         this(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, PassthroughAdvertisement.NONE);
     }
 
@@ -95,11 +95,11 @@ public record NodeRouteAdvertisement(
     }
 
     /** Returns the mark of the node's requests; empty if its release sends none. */
-    public Optional<NodeForwardingSecret> mark() {
-        return facts.flatMap(TraefikForwardingSettings::mark);
+    public Optional<NodeToNodeRequestSecret> mark() {
+        return facts.flatMap(AdvertisedTraefikCapabilities::mark);
     }
 
-    public NodeRouteAdvertisement with(HostPatternSharingReport found) {
+    public NodeRouteAdvertisement with(WildcardHostRoutingGaps found) {
         return new NodeRouteAdvertisement(
                 edge,
                 plainEdge,
@@ -112,18 +112,18 @@ public record NodeRouteAdvertisement(
                 passed);
     }
 
-    public HostPatternSharingReport patterns() {
-        return facts.map(TraefikForwardingSettings::patterns).orElse(HostPatternSharingReport.NONE);
+    public WildcardHostRoutingGaps patterns() {
+        return facts.map(AdvertisedTraefikCapabilities::patterns).orElse(WildcardHostRoutingGaps.NONE);
     }
 
     /** Returns the routers that take hosts which they do not name, shared or not. */
     public List<WildcardRouter> wide() {
-        return facts.map(TraefikForwardingSettings::wide).orElse(List.of());
+        return facts.map(AdvertisedTraefikCapabilities::wide).orElse(List.of());
     }
 
     /** Returns the node's report of its links to the other nodes. */
     public NodeLinkReport links() {
-        return facts.map(TraefikForwardingSettings::links).orElse(NodeLinkReport.WHOLE);
+        return facts.map(AdvertisedTraefikCapabilities::links).orElse(NodeLinkReport.WHOLE);
     }
 
     public NodeRouteAdvertisement with(NodeLinkReport links) {
@@ -140,7 +140,7 @@ public record NodeRouteAdvertisement(
     }
 
     /** Returns the settings of the node's entry point for that scheme; empty if it has none or does not report them. */
-    public Optional<TraefikForwardingSettings.OfEntryPoint> factsAt(EntryPointScheme scheme) {
+    public Optional<AdvertisedTraefikCapabilities.OfEntryPoint> factsAt(EntryPointScheme scheme) {
         return facts.map(known -> known.entryPoints().get(scheme));
     }
 

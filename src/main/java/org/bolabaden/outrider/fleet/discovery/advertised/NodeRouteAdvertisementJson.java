@@ -46,7 +46,7 @@ public final class NodeRouteAdvertisementJson {
         offers.closed().forEach(into.putArray("closed")::add);
         ArrayNode home = into.putArray("home");
         offers.home().forEach(router -> write(router, home.addObject()));
-        offers.facts().ifPresent(facts -> TraefikForwardingSettingsJson.write(facts, into.putObject("facts")));
+        offers.facts().ifPresent(facts -> AdvertisedTraefikCapabilitiesJson.write(facts, into.putObject("facts")));
         if (!offers.passed().equals(PassthroughAdvertisement.NONE)) {
             PassthroughJson.write(offers.passed(), into.putObject("passed"));
         }
@@ -95,7 +95,7 @@ public final class NodeRouteAdvertisementJson {
                         Optional.of(Duration.ofSeconds(
                                         from.path("read_timeout_seconds").asInt()))
                                 .filter(Duration::isPositive),
-                        TraefikForwardingSettingsJson.read(from.path("facts")),
+                        AdvertisedTraefikCapabilitiesJson.read(from.path("facts")),
                         PassthroughJson.read(from.path("passed"))));
     }
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
 import org.bolabaden.outrider.support.files.UnknownJsonKeys;
@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
  * Writes and reads an {@link AdvertisedRoute} as JSON. The flat fields are for the release that knows only the hop by
- * headers. {@code legs} repeats them for each scheme, with its {@link HeaderForwardingRequirements}.
+ * headers. {@code legs} repeats them for each scheme, with its {@link NonProxyProtocolHopConditions}.
  */
 public final class RouteJson {
     private static final int LONGEST_CAUSE = 2_000;
@@ -68,7 +68,7 @@ public final class RouteJson {
         if (route.copies().isSaid()) {
             into.withObjectProperty("notes").put("copies", route.copies().word());
         }
-        if (route.guard() == InterceptingMiddlewareKind.LOGIN) {
+        if (route.guard() == AuthMiddlewarePresence.LOGIN) {
             into.withObjectProperty("notes").put("guard", route.guard().word());
         }
         if (route.variant(EntryPointScheme.HTTP)
@@ -92,7 +92,7 @@ public final class RouteJson {
      * of routes.
      */
     private static void write(AdvertisedRouter variant, ObjectNode into) {
-        HeaderForwardingRequirements needs = variant.needs();
+        NonProxyProtocolHopConditions needs = variant.needs();
         into.put("priority", variant.priority());
         if (variant.highest() != variant.priority()) {
             into.put("highest", variant.highest());
@@ -100,7 +100,7 @@ public final class RouteJson {
         if (!variant.tlsOptions().isEmpty()) {
             into.put("tls_options", variant.tlsOptions());
         }
-        if (!needs.equals(HeaderForwardingRequirements.NONE)) {
+        if (!needs.equals(NonProxyProtocolHopConditions.NONE)) {
             into.put("needs", needs.level().name().toLowerCase(Locale.ROOT))
                     .put("door", needs.exactEntryPoint())
                     .put("cause", needs.cause())
@@ -140,13 +140,13 @@ public final class RouteJson {
         }
     }
 
-    private static InterceptingMiddlewareKind guard(JsonNode route) {
+    private static AuthMiddlewarePresence guard(JsonNode route) {
         if (!route.path("login").asBoolean()) {
-            return InterceptingMiddlewareKind.NONE;
+            return AuthMiddlewarePresence.NONE;
         }
-        return route.at("/notes/guard").asText().equals(InterceptingMiddlewareKind.LOGIN.word())
-                ? InterceptingMiddlewareKind.LOGIN
-                : InterceptingMiddlewareKind.OTHER;
+        return route.at("/notes/guard").asText().equals(AuthMiddlewarePresence.LOGIN.word())
+                ? AuthMiddlewarePresence.LOGIN
+                : AuthMiddlewarePresence.OTHER;
     }
 
     private static Map<EntryPointScheme, AdvertisedRouter> variants(JsonNode route) {
@@ -164,7 +164,7 @@ public final class RouteJson {
                                 priority,
                                 priority,
                                 "",
-                                HeaderForwardingRequirements.unjudged(
+                                NonProxyProtocolHopConditions.unjudged(
                                         NodeRouteAdvertisementJson.texts(route.path("allowed")))));
             }
         }
@@ -202,7 +202,7 @@ public final class RouteJson {
         return unknown.isEmpty()
                 ? variant
                 : variant.with(
-                        HeaderForwardingRequirements.of(HeaderForwardingRequirements.Level.UNKNOWN, cause, true)
+                        NonProxyProtocolHopConditions.of(NonProxyProtocolHopConditions.Level.UNKNOWN, cause, true)
                                 .allowing(variant.needs().allowed()),
                         variant.highest());
     }
@@ -213,7 +213,7 @@ public final class RouteJson {
                 priority,
                 from.path("highest").asInt(priority),
                 from.path("tls_options").asText(),
-                new HeaderForwardingRequirements(
+                new NonProxyProtocolHopConditions(
                         level(from.path("needs").asText("nothing")),
                         NodeRouteAdvertisementJson.texts(from.path("allowed")),
                         NodeRouteAdvertisementJson.texts(from.path("repeated")),
@@ -227,12 +227,12 @@ public final class RouteJson {
      * Parses how a route depends on the visitor's address. An unknown word from a later release gives {@code UNKNOWN},
      * for which no hop is safe.
      */
-    private static HeaderForwardingRequirements.Level level(String word) {
+    private static NonProxyProtocolHopConditions.Level level(String word) {
         return switch (word) {
-            case "nothing" -> HeaderForwardingRequirements.Level.NOTHING;
-            case "forwarded" -> HeaderForwardingRequirements.Level.FORWARDED;
-            case "address" -> HeaderForwardingRequirements.Level.ADDRESS;
-            default -> HeaderForwardingRequirements.Level.UNKNOWN;
+            case "nothing" -> NonProxyProtocolHopConditions.Level.NOTHING;
+            case "forwarded" -> NonProxyProtocolHopConditions.Level.FORWARDED;
+            case "address" -> NonProxyProtocolHopConditions.Level.ADDRESS;
+            default -> NonProxyProtocolHopConditions.Level.UNKNOWN;
         };
     }
 }

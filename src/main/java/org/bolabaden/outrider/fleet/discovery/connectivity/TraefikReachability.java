@@ -10,8 +10,8 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
  * @param misses how many attempts to connect have failed in a row
  * @param greetings the recent results of the ClientHellos
  */
-public record TraefikReachability(Optional<ConnectOutcome> connection, int misses, CheckStreak greetings) {
-    static final TraefikReachability UNKNOWN = new TraefikReachability(Optional.empty(), 0, CheckStreak.NONE);
+public record TraefikReachability(Optional<ConnectOutcome> connection, int misses, ConsecutiveProbeFailures greetings) {
+    static final TraefikReachability UNKNOWN = new TraefikReachability(Optional.empty(), 0, ConsecutiveProbeFailures.NONE);
 
     private static final int MISSES_UNTIL_DOWN = 2;
 
@@ -29,7 +29,7 @@ public record TraefikReachability(Optional<ConnectOutcome> connection, int misse
         return new TraefikReachability(
                 connected ? connection : Optional.empty(),
                 connected ? misses : 0,
-                greeted ? greetings : CheckStreak.NONE);
+                greeted ? greetings : ConsecutiveProbeFailures.NONE);
     }
 
     /**

@@ -112,13 +112,13 @@ public final class TraefikReachabilityMonitor {
                 .beside(
                         CONNECTIONS,
                         connected.stream()
-                                .map(edge -> ProbeOnlyBackend.of(CONNECTIONS, edge, CONNECTION))
+                                .map(edge -> ProbeTargetBackendFactory.of(CONNECTIONS, edge, CONNECTION))
                                 .toList());
         engine.get()
                 .beside(
                         GREETINGS,
                         greeted.entrySet().stream()
-                                .map(edge -> ProbeOnlyBackend.of(
+                                .map(edge -> ProbeTargetBackendFactory.of(
                                         GREETINGS,
                                         edge.getKey(),
                                         edge.getValue().check(INTERVAL)))
@@ -208,7 +208,7 @@ public final class TraefikReachabilityMonitor {
         }
         Check patient = new TlsHelloProbe(usual.serverName(), usual.connectTimeout(), LONGEST_ANSWER).check(INTERVAL);
         var _ = engine.get()
-                .probeOnce(ProbeOnlyBackend.of(PATIENT_GREETINGS, edge, patient))
+                .probeOnce(ProbeTargetBackendFactory.of(PATIENT_GREETINGS, edge, patient))
                 .whenComplete((result, _) -> {
                     awaited.remove(edge);
                     if (result != null && result.passed()) {

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.connectivity;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.MachineAddresses;
+import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
 import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -39,7 +39,7 @@ final class TraefikToHaproxyProbe {
     }
 
     private static Stream<Endpoint> atEveryAddress(Endpoint edge) {
-        return MachineAddresses.read().all().stream()
+        return LocalInterfaceAddresses.read().all().stream()
                 .filter(address -> !address.isLinkLocalAddress() && !address.isLoopbackAddress())
                 .map(address -> address.getHostAddress().replaceFirst("%.*", ""))
                 .sorted()

@@ -6,12 +6,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
 import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.localroutes.ForwardingSensitiveTraefikSettings;
-import org.bolabaden.outrider.fleet.discovery.localroutes.HeaderForwardingPolicy;
+import org.bolabaden.outrider.fleet.discovery.localroutes.HopWithoutProxyProtocolPolicy;
 
 /**
  * Explains what the hop by headers changes for this node's own containers, and what keeps this node from using the
@@ -55,7 +55,7 @@ public record ClientIpForwardingAdvice(ForwardingMethodSelector fleet) {
                                 variant.getValue().needs().cause() + ". Only nodes that forward with the PROXY"
                                         + " protocol serve it: "
                                         + remedy(variant.getKey())
-                                        + HeaderForwardingPolicy.orHarmless(
+                                        + HopWithoutProxyProtocolPolicy.orHarmless(
                                                 variant.getValue().needs()),
                                 List.of(route.host().text()),
                                 List.of())));
@@ -83,13 +83,13 @@ public record ClientIpForwardingAdvice(ForwardingMethodSelector fleet) {
     /**
      * Returns true if a route with these conditions needs the PROXY hop while some peer still uses the hop by headers.
      */
-    private boolean needsProxy(EntryPointScheme scheme, HeaderForwardingRequirements needs) {
+    private boolean needsProxy(EntryPointScheme scheme, NonProxyProtocolHopConditions needs) {
         return comesByHeaders(scheme)
-                && (needs.level() == HeaderForwardingRequirements.Level.ADDRESS
+                && (needs.level() == NonProxyProtocolHopConditions.Level.ADDRESS
                         || fleet.entryPoints()
                                 .filter(entryPoint -> entryPoint.scheme() == scheme)
                                 .anyMatch(entryPoint -> !fleet.settingsOf(entryPoint)
-                                        .orElse(TraefikForwardingSettings.OfEntryPoint.UNKNOWN)
+                                        .orElse(AdvertisedTraefikCapabilities.OfEntryPoint.UNKNOWN)
                                         .guards()
                                         .containsAll(needs.repeated())));
     }
@@ -121,7 +121,7 @@ public record ClientIpForwardingAdvice(ForwardingMethodSelector fleet) {
                 .filter(one -> !one.getKey().equals(fleet.self())
                         && one.getValue()
                                 .facts()
-                                .filter(TraefikForwardingSettings::carries)
+                                .filter(AdvertisedTraefikCapabilities::carries)
                                 .isEmpty())
                 .map(one -> one.getKey().value())
                 .toList();
@@ -176,11 +176,11 @@ public record ClientIpForwardingAdvice(ForwardingMethodSelector fleet) {
     }
 
     private Stream<String> ownHop(NodeEntryPoint entryPoint) {
-        NodeHop hop = fleet.to(entryPoint);
+        HopToPeerEntryPoint hop = fleet.to(entryPoint);
         if (fleet.masquerades(entryPoint)) {
             return Stream.of(new HopUnavailableReasons(fleet).masquerading(entryPoint));
         }
-        if (hop.kind() != NodeHop.Kind.PROXY && fleet.wantsProxy(entryPoint)) {
+        if (hop.kind() != HopToPeerEntryPoint.Kind.PROXY && fleet.wantsProxy(entryPoint)) {
             return Stream.of("requests for " + entryPoint.node() + " are forwarded without the client's address: "
                     + hop.reason());
         }

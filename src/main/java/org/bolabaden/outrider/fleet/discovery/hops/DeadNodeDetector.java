@@ -26,7 +26,7 @@ final class DeadNodeDetector implements TraefikReachabilityListener {
     private final Map<NodeName, Silent> silent = new HashMap<>();
     private volatile Map<NodeName, Instant> dead;
 
-    private record Silent(NodeLivenessProbeTarget target, NodeLiveness liveness) {}
+    private record Silent(NodeLivenessProbeTarget target, SilentNodeProbeState liveness) {}
 
     /**
      * Starts with the dead nodes that an earlier process knew.
@@ -51,13 +51,13 @@ final class DeadNodeDetector implements TraefikReachabilityListener {
      *
      * @param targets the address to try for every other node of the fleet
      */
-    synchronized void follow(PeerReachability contact, Map<NodeName, NodeLivenessProbeTarget> targets) {
+    synchronized void follow(RespondingAndSilentPeers contact, Map<NodeName, NodeLivenessProbeTarget> targets) {
         silent.keySet().removeIf(node -> !contact.silent().containsKey(node) || !targets.containsKey(node));
         contact.silent().forEach((node, heard) -> {
             NodeLivenessProbeTarget target = targets.get(node);
             Silent known = silent.get(node);
             if (target != null) {
-                silent.put(node, new Silent(target, known == null ? new NodeLiveness(heard, 0) : known.liveness()));
+                silent.put(node, new Silent(target, known == null ? new SilentNodeProbeState(heard, 0) : known.liveness()));
             }
         });
         Map<NodeName, Instant> next = new HashMap<>(dead);
@@ -72,13 +72,13 @@ final class DeadNodeDetector implements TraefikReachabilityListener {
     @Override
     public synchronized Duration checked(Endpoint edge, TraefikReachability state) {
         Map<NodeName, Instant> next = new HashMap<>(dead);
-        Duration pause = NodeLiveness.WHILE_CERTAIN;
+        Duration pause = SilentNodeProbeState.WHILE_CERTAIN;
         for (Map.Entry<NodeName, Silent> node : silent.entrySet()) {
             NodeLivenessProbeTarget target = node.getValue().target();
             if (!target.address().equals(edge)) {
                 continue;
             }
-            NodeLiveness now =
+            SilentNodeProbeState now =
                     node.getValue().liveness().after(state.connection().orElseThrow(), target, clock.instant());
             node.setValue(new Silent(target, now));
             if (now.isDead()) {

@@ -15,21 +15,21 @@ import org.bolabaden.outrider.support.observe.Event;
 public final class ForwardingChangeEvents {
     private ForwardingChangeEvents() {}
 
-    public static List<Event> between(List<NodeHop> before, List<NodeHop> after) {
+    public static List<Event> between(List<HopToPeerEntryPoint> before, List<HopToPeerEntryPoint> after) {
         Set<NodeEntryPoint> byProxy = before.stream()
-                .filter(hop -> hop.kind() == NodeHop.Kind.PROXY)
+                .filter(hop -> hop.kind() == HopToPeerEntryPoint.Kind.PROXY)
                 .map(hop -> new NodeEntryPoint(hop.node(), hop.scheme()))
                 .collect(Collectors.toSet());
         return Stream.concat(
                         detours(before, after),
                         after.stream()
                                 .filter(hop -> byProxy.contains(new NodeEntryPoint(hop.node(), hop.scheme()))
-                                        != (hop.kind() == NodeHop.Kind.PROXY))
+                                        != (hop.kind() == HopToPeerEntryPoint.Kind.PROXY))
                                 .map(ForwardingChangeEvents::event))
                 .toList();
     }
 
-    private static Stream<Event> detours(List<NodeHop> before, List<NodeHop> after) {
+    private static Stream<Event> detours(List<HopToPeerEntryPoint> before, List<HopToPeerEntryPoint> after) {
         Map<NodeName, Optional<NodeName>> earlier = detours(before);
         return detours(after).entrySet().stream()
                 .filter(one -> !one.getValue().equals(earlier.getOrDefault(one.getKey(), Optional.empty())))
@@ -41,14 +41,14 @@ public final class ForwardingChangeEvents {
                                 .reason("requests for " + one.getKey() + " go straight to that node again")));
     }
 
-    private static Map<NodeName, Optional<NodeName>> detours(List<NodeHop> hops) {
+    private static Map<NodeName, Optional<NodeName>> detours(List<HopToPeerEntryPoint> hops) {
         return hops.stream()
-                .collect(Collectors.toMap(NodeHop::node, NodeHop::detour, (one, same) -> one, TreeMap::new));
+                .collect(Collectors.toMap(HopToPeerEntryPoint::node, HopToPeerEntryPoint::detour, (one, same) -> one, TreeMap::new));
     }
 
-    private static Event event(NodeHop hop) {
+    private static Event event(HopToPeerEntryPoint hop) {
         String requests = hop.scheme().word() + " requests for " + hop.node();
-        return hop.kind() == NodeHop.Kind.PROXY
+        return hop.kind() == HopToPeerEntryPoint.Kind.PROXY
                 ? Event.info("hop_proven").reason(requests + " go through HAProxy, with the client's address")
                 : Event.warn("hop_lost")
                         .reason(requests + " are forwarded without the client's address: " + hop.reason());

@@ -11,14 +11,14 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingSecret;
-import org.bolabaden.outrider.config.registry.routes.TrustedForwardingSecrets;
+import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
+import org.bolabaden.outrider.config.registry.routes.TrustedNodeToNodeRequestSecrets;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.PeerTraefikUrlValidator;
-import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
@@ -61,23 +61,23 @@ public record ForwardingMethodSelector(
         return Optional.ofNullable(offers.get(self));
     }
 
-    public Optional<NodeForwardingSecret> ownMark() {
+    public Optional<NodeToNodeRequestSecret> ownMark() {
         return own().flatMap(NodeRouteAdvertisement::mark);
     }
 
-    public TrustedForwardingSecrets marks() {
-        List<NodeForwardingSecret> all =
+    public TrustedNodeToNodeRequestSecrets marks() {
+        List<NodeToNodeRequestSecret> all =
                 offers.values().stream().flatMap(one -> one.mark().stream()).toList();
-        Map<NodeName, NodeForwardingSecret> byNode = new HashMap<>();
+        Map<NodeName, NodeToNodeRequestSecret> byNode = new HashMap<>();
         offers.forEach((node, said) -> said.mark().ifPresent(mark -> byNode.put(node, mark)));
-        return new TrustedForwardingSecrets(
+        return new TrustedNodeToNodeRequestSecrets(
                 ownMark(), ownMark().isPresent() && all.size() == offers.size() ? all : List.of(), byNode);
     }
 
     /** Whether this node is set up to pass requests on by the PROXY hop. */
     public boolean carries() {
         return own().flatMap(NodeRouteAdvertisement::facts)
-                        .filter(TraefikForwardingSettings::carries)
+                        .filter(AdvertisedTraefikCapabilities::carries)
                         .isPresent()
                 && !known.key().isEmpty();
     }
@@ -139,12 +139,12 @@ public record ForwardingMethodSelector(
         return own().flatMap(nodeOffers -> nodeOffers.entryPoints().of(scheme)).orElse("");
     }
 
-    public TraefikForwardingSettings.OfEntryPoint ownSettings(EntryPointScheme scheme) {
+    public AdvertisedTraefikCapabilities.OfEntryPoint ownSettings(EntryPointScheme scheme) {
         return own().flatMap(nodeOffers -> nodeOffers.factsAt(scheme))
-                .orElse(TraefikForwardingSettings.OfEntryPoint.UNKNOWN);
+                .orElse(AdvertisedTraefikCapabilities.OfEntryPoint.UNKNOWN);
     }
 
-    Optional<TraefikForwardingSettings.OfEntryPoint> settingsOf(NodeEntryPoint entryPoint) {
+    Optional<AdvertisedTraefikCapabilities.OfEntryPoint> settingsOf(NodeEntryPoint entryPoint) {
         return offersOf(entryPoint).factsAt(entryPoint.scheme());
     }
 
@@ -159,7 +159,7 @@ public record ForwardingMethodSelector(
         return entryPoints()
                 .allMatch(entryPoint -> offersOf(entryPoint)
                                 .facts()
-                                .filter(TraefikForwardingSettings::provable)
+                                .filter(AdvertisedTraefikCapabilities::provable)
                                 .isEmpty()
                         || (proof(entryPoint).isPresent() && takesProxy(entryPoint) == goesByProxy(entryPoint)));
     }
@@ -169,19 +169,19 @@ public record ForwardingMethodSelector(
     }
 
     /** Returns the hop that this node uses to that entry point of another node. */
-    public NodeHop to(NodeEntryPoint entryPoint) {
+    public HopToPeerEntryPoint to(NodeEntryPoint entryPoint) {
         return goesByProxy(entryPoint)
-                ? new NodeHop(
+                ? new HopToPeerEntryPoint(
                         entryPoint.node(),
                         entryPoint.scheme(),
-                        NodeHop.Kind.PROXY,
+                        HopToPeerEntryPoint.Kind.PROXY,
                         "",
                         false,
                         detour(entryPoint.node()))
-                : new NodeHop(
+                : new HopToPeerEntryPoint(
                         entryPoint.node(),
                         entryPoint.scheme(),
-                        NodeHop.Kind.HEADERS,
+                        HopToPeerEntryPoint.Kind.HEADERS,
                         new HopUnavailableReasons(this).whyNoProxy(entered(entryPoint)),
                         isBroken(entryPoint),
                         detour(entryPoint.node()));

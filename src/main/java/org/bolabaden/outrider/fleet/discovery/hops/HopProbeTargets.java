@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.connectivity.BrokenLinkDetector;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HaproxyForwardingProber;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
@@ -28,7 +28,7 @@ record HopProbeTargets(ForwardingMethodSelector choices) {
                                 node,
                                 new BrokenLinkDetector.Other(
                                         edge,
-                                        nodeOffers.facts().map(TraefikForwardingSettings::links),
+                                        nodeOffers.facts().map(AdvertisedTraefikCapabilities::links),
                                         choices.known()
                                                 .through()
                                                 .contains(new NodeEntryPoint(node, EntryPointScheme.HTTPS))))));
@@ -51,14 +51,14 @@ record HopProbeTargets(ForwardingMethodSelector choices) {
                                         address,
                                         choices.offersOf(entryPoint)
                                                 .facts()
-                                                .filter(TraefikForwardingSettings::provable)
+                                                .filter(AdvertisedTraefikCapabilities::provable)
                                                 .map(facts ->
                                                         facts.entryPoints().get(entryPoint.scheme()))
                                                 .map(Object::toString),
                                         choices.areSetUpForProxy(entryPoint),
                                         choices.offersOf(entryPoint)
                                                 .facts()
-                                                .filter(TraefikForwardingSettings::quiet)
+                                                .filter(AdvertisedTraefikCapabilities::quiet)
                                                 .isPresent()))));
         return questions;
     }

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.NodeNameResolver;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PeerEntryPointProber;
 import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiters;
-import org.bolabaden.outrider.support.files.MonitoredStateWriter;
+import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -47,7 +47,7 @@ final class HopProber implements AutoCloseable {
     private final Supplier<Map<NodeName, NodeRouteAdvertisement>> offers;
     private final Runnable changed;
     private final HopProbeSnapshotFile disk;
-    private final MonitoredStateWriter stateWriter;
+    private final FailureReportingStateWriter stateWriter;
     private final PeriodicWorker worker;
     private volatile HopProbeSnapshot known;
 
@@ -82,7 +82,7 @@ final class HopProber implements AutoCloseable {
         this.offers = offers;
         this.changed = changed;
         this.disk = HopProbeSnapshotFile.in(stateDirectory);
-        this.stateWriter = new MonitoredStateWriter(
+        this.stateWriter = new FailureReportingStateWriter(
                 events, "after a restart, forwarding to the other nodes would have to be probed" + " again");
         this.known = disk.read();
         this.key = known.key().isEmpty() ? renderedKey.orElseGet(HopProber::newKey) : known.key();

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
-import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
-import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.localroutes.HeaderForwardingPolicy;
+import org.bolabaden.outrider.fleet.discovery.localroutes.HopWithoutProxyProtocolPolicy;
 
 /** Says why a route cannot take the hop by headers or the PROXY hop, and what would mend that. Pure. */
 public record HopUnavailableReasons(ForwardingMethodSelector choices) {
@@ -20,7 +20,7 @@ public record HopUnavailableReasons(ForwardingMethodSelector choices) {
      * Returns why the hop by headers to another node's entry point does not meet a route's conditions, with the
      * remedies; empty if it does.
      */
-    public Optional<String> whyNotByHeaders(NodeEntryPoint entryPoint, HeaderForwardingRequirements needs) {
+    public Optional<String> whyNotByHeaders(NodeEntryPoint entryPoint, NonProxyProtocolHopConditions needs) {
         if (needs.exactEntryPoint()
                 && choices.proof(entryPoint)
                         .filter(HopProbeResult::atEntryPoint)
@@ -30,7 +30,7 @@ public record HopUnavailableReasons(ForwardingMethodSelector choices) {
         return unmet(entryPoint, needs)
                 .map(why -> why + ". The route must be forwarded with the PROXY protocol,"
                         + " but " + whyNoProxy(choices.entered(entryPoint))
-                        + HeaderForwardingPolicy.orHarmless(needs));
+                        + HopWithoutProxyProtocolPolicy.orHarmless(needs));
     }
 
     /** Returns why a pattern of hosts does not reach that entry point. By headers, all its names would share one certificate check. */
@@ -39,12 +39,12 @@ public record HopUnavailableReasons(ForwardingMethodSelector choices) {
                 + whyNoProxy(choices.entered(entryPoint));
     }
 
-    private Optional<String> unmet(NodeEntryPoint entryPoint, HeaderForwardingRequirements needs) {
-        TraefikForwardingSettings.OfEntryPoint here = choices.ownSettings(entryPoint.scheme());
+    private Optional<String> unmet(NodeEntryPoint entryPoint, NonProxyProtocolHopConditions needs) {
+        AdvertisedTraefikCapabilities.OfEntryPoint here = choices.ownSettings(entryPoint.scheme());
         if (needs.excused()) {
             return Optional.empty();
         }
-        if (needs.level() == HeaderForwardingRequirements.Level.ADDRESS) {
+        if (needs.level() == NonProxyProtocolHopConditions.Level.ADDRESS) {
             return Optional.of(needs.cause());
         }
         if (!here.guards().containsAll(needs.repeated())) {
@@ -52,13 +52,13 @@ public record HopUnavailableReasons(ForwardingMethodSelector choices) {
                     + " has a middleware that may depend on the client's address,"
                     + " and this node's entry point does not have the same middleware");
         }
-        return needs.level() == HeaderForwardingRequirements.Level.FORWARDED
+        return needs.level() == NonProxyProtocolHopConditions.Level.FORWARDED
                 ? untrusted(entryPoint, here).map(why -> needs.cause() + ", but " + why)
                 : Optional.empty();
     }
 
     /** Why the owner would not get the visitor's address from X-Forwarded-For, or could get a forged one. */
-    private Optional<String> untrusted(NodeEntryPoint entryPoint, TraefikForwardingSettings.OfEntryPoint here) {
+    private Optional<String> untrusted(NodeEntryPoint entryPoint, AdvertisedTraefikCapabilities.OfEntryPoint here) {
         if (choices.proof(entryPoint).filter(HopProbeResult::asNode).isEmpty()) {
             return Optional.of(
                     "no probe has confirmed that " + entryPoint.node() + " sees this node's real source address");
@@ -67,7 +67,7 @@ public record HopUnavailableReasons(ForwardingMethodSelector choices) {
         if (!first.equals(entryPoint)
                 && !choices.nodes()
                         .areAllIn(choices.settingsOf(first)
-                                .orElse(TraefikForwardingSettings.OfEntryPoint.UNKNOWN)
+                                .orElse(AdvertisedTraefikCapabilities.OfEntryPoint.UNKNOWN)
                                 .trusted())) {
             return Optional.of("its requests are relayed through " + first.node()
                     + ", which does not trust X-Forwarded-For from the nodes");
@@ -99,7 +99,7 @@ public record HopUnavailableReasons(ForwardingMethodSelector choices) {
     String whyNoProxy(NodeEntryPoint entryPoint) {
         if (choices.offersOf(entryPoint)
                 .facts()
-                .filter(TraefikForwardingSettings::provable)
+                .filter(AdvertisedTraefikCapabilities::provable)
                 .isEmpty()) {
             return entryPoint.node() + " runs an earlier release, or lacks builtin:traefik-http under 'templates' in"
                     + " its watcher.yaml";

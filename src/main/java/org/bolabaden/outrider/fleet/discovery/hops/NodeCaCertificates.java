@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.localroutes.TraefikForwardingSettingsReader;
-import org.bolabaden.outrider.fleet.traefik.PlannedExtraProxyFiles;
+import org.bolabaden.outrider.fleet.traefik.PlannedRouterCaAndDrainFiles;
 import org.bolabaden.outrider.support.files.FileChangeStamp;
 import org.bolabaden.outrider.support.files.FileContent;
 
@@ -71,11 +71,11 @@ public final class NodeCaCertificates {
     }
 
     /** Returns HAProxy's copy of these certificates; empty if no PROXY hop needs it, or there are none. */
-    public static Optional<PlannedExtraProxyFiles.Authorities> wantedCopy(
+    public static Optional<PlannedRouterCaAndDrainFiles.Authorities> wantedCopy(
             NodeSettings settings, HopProbeSnapshot hops, String text) {
         if (text.isEmpty() || !isWanted(settings, hops)) {
             return Optional.empty();
         }
-        return copy(settings).map(file -> new PlannedExtraProxyFiles.Authorities(file, text));
+        return copy(settings).map(file -> new PlannedRouterCaAndDrainFiles.Authorities(file, text));
     }
 }

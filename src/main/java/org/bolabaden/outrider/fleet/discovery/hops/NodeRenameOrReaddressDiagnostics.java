@@ -15,7 +15,7 @@ public final class NodeRenameOrReaddressDiagnostics {
 
     private NodeRenameOrReaddressDiagnostics() {}
 
-    public static Stream<Cause> of(NodeAddressTransitions moves, Instant now) {
+    public static Stream<Cause> of(NodeRenameOrReaddressTracker moves, Instant now) {
         return moves.held().entrySet().stream()
                 .filter(held -> held.getValue().plus(USUALLY_OVER).isBefore(now))
                 .map(held -> Optional.ofNullable(moves.renamed().get(held.getKey()))
@@ -42,7 +42,7 @@ public final class NodeRenameOrReaddressDiagnostics {
                 node + " is still reached at its former address",
                 "the node's new Traefik URL does not answer, or does not match its address in services.yaml;"
                         + " the former address is used for "
-                        + NodeAddressTransitions.LONGEST_HOLD.toMinutes() + " minutes at the most",
+                        + NodeRenameOrReaddressTracker.LONGEST_HOLD.toMinutes() + " minutes at the most",
                 "Give all nodes the same services.yaml, and check the Traefik URL (discovery.edge) in watcher.yaml"
                         + " on " + node + ".",
                 since);

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.localroutes.ForwardingSensitiveTraefikSettings;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
@@ -85,7 +85,7 @@ public record TraefikForwardingAdvice(
                     List<String> refused = new ArrayList<>(
                             fleet.ownSettings(entryPoint.scheme()).refusedCharacters());
                     refused.removeAll(fleet.settingsOf(entryPoint)
-                            .map(TraefikForwardingSettings.OfEntryPoint::refusedCharacters)
+                            .map(AdvertisedTraefikCapabilities.OfEntryPoint::refusedCharacters)
                             .orElse(refused.stream().toList()));
                     return refused.stream()
                             .limit(1)

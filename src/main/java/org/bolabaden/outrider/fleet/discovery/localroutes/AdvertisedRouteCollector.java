@@ -17,8 +17,8 @@ import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouteValidator;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
-import org.bolabaden.outrider.fleet.discovery.advertised.HostPatternSharingReport;
+import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
+import org.bolabaden.outrider.fleet.discovery.advertised.WildcardHostRoutingGaps;
 import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
@@ -35,8 +35,8 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /** Sorts the routers of one configuration into those that are offered and those that are not shared. Used once. */
 final class AdvertisedRouteCollector {
-    private final LocalOnlyRules local;
-    private final HostPatternSharingRules patterns;
+    private final LocalOnlyRouterReasons local;
+    private final HostPatternAdvertisingRules patterns;
     private final TraefikEntryPointNames names;
     private final List<EntryPointRouters> entryPoints;
     private final Instant now;
@@ -47,7 +47,7 @@ final class AdvertisedRouteCollector {
     private final Map<String, LocalRouteContainer> containers = new HashMap<>();
 
     AdvertisedRouteCollector(
-            HostPatternSharingRules patterns,
+            HostPatternAdvertisingRules patterns,
             TraefikEntryPointNames names,
             List<EntryPointRouters> entryPoints,
             Instant now) {
@@ -58,7 +58,7 @@ final class AdvertisedRouteCollector {
         this.now = now;
     }
 
-    RouterSharingRules.Judged of(TraefikConfig config) {
+    RouterAdvertisingRules.Judged of(TraefikConfig config) {
         // Only root routers are judged: a child router is shared if its root is.
         List<Router> roots = config.http().routers().values().stream()
                 .filter(router -> router.parentRefs().isEmpty())
@@ -78,13 +78,13 @@ final class AdvertisedRouteCollector {
         judgeOthers(roots.stream().filter(router -> entryPoint(router).isEmpty()), forVisitors);
         List<WildcardRouter> wide =
                 entryPoints.stream().flatMap(EntryPointRouters::wideRouters).toList();
-        return new RouterSharingRules.Judged(
+        return new RouterAdvertisingRules.Judged(
                 offered.values().stream().map(this::withRedirect).toList(),
                 home,
                 closed,
                 containers,
                 wide,
-                new HostPatternSharingReport(List.copyOf(unlisted), patterns.disabled(roots)));
+                new WildcardHostRoutingGaps(List.copyOf(unlisted), patterns.disabled(roots)));
     }
 
     /**
@@ -107,7 +107,7 @@ final class AdvertisedRouteCollector {
     private void judge(Router router) {
         Optional<String> whole = whyAtHome(router);
         if (whole.isPresent()) {
-            Stream<String> wide = HostPatternSharingRules.of(router).stream().map(HostNameOrWildcard::text);
+            Stream<String> wide = HostPatternAdvertisingRules.of(router).stream().map(HostNameOrWildcard::text);
             keep(
                     router,
                     hosts(router),
@@ -117,7 +117,7 @@ final class AdvertisedRouteCollector {
         }
         EntryPointRouters entryPoint = entryPoint(router).orElseThrow();
         Set<String> hosts = new TreeSet<>(hosts(router));
-        List<HostNameOrWildcard> shared = HostPatternSharingRules.of(router).stream()
+        List<HostNameOrWildcard> shared = HostPatternAdvertisingRules.of(router).stream()
                 .filter(pattern -> judge(router, pattern, entryPoint))
                 .toList();
         HostPatterns.apexes(router.rule().orElseThrow(), shared).forEach(hosts::add);
@@ -241,7 +241,7 @@ final class AdvertisedRouteCollector {
                 HealthCheckPathFinder.of(rule, name, local.names().checks(), router.shortName())
                         .filter(path -> AdvertisedRouteValidator.isPath(path)
                                 && !target.name().equals("noop@internal")),
-                HeaderForwardingPolicy.guardOf(passages),
+                HopWithoutProxyProtocolPolicy.guardOf(passages),
                 passages.stream()
                         .flatMap(passage -> passage.services().stream())
                         .anyMatch(TraefikService::h2c),
@@ -290,7 +290,7 @@ final class AdvertisedRouteCollector {
                 EntryPointScheme.HTTP,
                 route.variant(EntryPointScheme.HTTP)
                         .map(AdvertisedRouter::asBeforeRedirect)
-                        .orElse(new AdvertisedRouter(priority, priority, "", HeaderForwardingRequirements.NONE)));
+                        .orElse(new AdvertisedRouter(priority, priority, "", NonProxyProtocolHopConditions.NONE)));
     }
 
     /**

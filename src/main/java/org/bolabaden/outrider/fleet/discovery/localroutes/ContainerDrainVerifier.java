@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.drain.SiteClosure;
+import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
 
 /**
  * Asks this node's Traefik whether drained containers still get visitors. A busy Traefik takes seconds to load a new
@@ -43,7 +43,7 @@ public final class ContainerDrainVerifier {
 
     private boolean isClosed(Service service, TraefikApi api) {
         return drains.get().closures().containsKey(service.name())
-                && api.priority(SiteClosure.router(service.name())).isPresent();
+                && api.priority(MaintenancePageSettings.router(service.name())).isPresent();
     }
 
     private static boolean isRaised(Service service, TraefikApi api) {

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
@@ -29,7 +29,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
- * The routers at one of a node's two entry points for visitors (HTTPS or plain HTTP), each with its {@link HeaderForwardingRequirements}:
+ * The routers at one of a node's two entry points for visitors (HTTPS or plain HTTP), each with its {@link NonProxyProtocolHopConditions}:
  * the conditions under which another node may forward its requests without the PROXY protocol. Pure.
  *
  * <p>Another node forwards a request for one route, but the owner's Traefik chooses among all its routers. So a route
@@ -44,10 +44,10 @@ final class EntryPointRouters {
     private final List<Router> wide = new ArrayList<>();
     private final List<EntryPoint> rivals;
 
-    private record Judged(List<RouterMiddlewareServiceChain> passages, HeaderForwardingRequirements needs) {}
+    private record Judged(List<RouterMiddlewareServiceChain> passages, NonProxyProtocolHopConditions needs) {}
 
     EntryPointRouters(
-            EntryPointScheme scheme, TraefikConfig config, RouterChainResolver chains, HeaderForwardingPolicy judge) {
+            EntryPointScheme scheme, TraefikConfig config, RouterChainResolver chains, HopWithoutProxyProtocolPolicy judge) {
         this.scheme = scheme;
         this.visitors = judge.entryPoint();
         this.config = config;
@@ -176,15 +176,15 @@ final class EntryPointRouters {
                 .mapToInt(Router::priority)
                 .max()
                 .orElse(Integer.MIN_VALUE);
-        HeaderForwardingRequirements needs = judged(router).needs();
+        NonProxyProtocolHopConditions needs = judged(router).needs();
         int highest = router.priority();
         for (Router other : taking) {
             boolean counts = offered.test(other) ? other.priority() >= router.priority() : other.priority() >= floor;
-            HeaderForwardingRequirements inherited = counts && !other.equals(router)
+            NonProxyProtocolHopConditions inherited = counts && !other.equals(router)
                     ? inherited(other, offered.test(other))
-                    : HeaderForwardingRequirements.NONE;
+                    : NonProxyProtocolHopConditions.NONE;
             needs = needs.and(inherited);
-            highest = inherited.level() == HeaderForwardingRequirements.Level.ADDRESS
+            highest = inherited.level() == NonProxyProtocolHopConditions.Level.ADDRESS
                     ? Math.max(highest, other.priority())
                     : highest;
         }
@@ -214,12 +214,12 @@ final class EntryPointRouters {
      * route's requests. If that router has an address list and is not shared, only the owner can apply the list, and
      * must see the visitor's own address.
      */
-    private HeaderForwardingRequirements inherited(Router other, boolean offered) {
-        HeaderForwardingRequirements needs = judged(other).needs();
+    private NonProxyProtocolHopConditions inherited(Router other, boolean offered) {
+        NonProxyProtocolHopConditions needs = judged(other).needs();
         return offered || needs.allowed().isEmpty()
                 ? needs
-                : needs.and(HeaderForwardingRequirements.of(
-                        HeaderForwardingRequirements.Level.ADDRESS,
+                : needs.and(NonProxyProtocolHopConditions.of(
+                        NonProxyProtocolHopConditions.Level.ADDRESS,
                         "the router " + other.shortName() + " has an IP allowlist and is local only",
                         true));
     }

@@ -4,7 +4,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -63,7 +63,7 @@ public record LocalRouteContainer(
         return new LocalRouteContainer(
                 ports.size() == urls.size() ? kind(ends) : Kind.UNKNOWN,
                 ports.stream().distinct().sorted().toList(),
-                HeaderForwardingPolicy.guardOf(passages) != InterceptingMiddlewareKind.NONE,
+                HopWithoutProxyProtocolPolicy.guardOf(passages) != AuthMiddlewarePresence.NONE,
                 passages.stream()
                         .flatMap(passage -> passage.middlewares().stream())
                         .anyMatch(middleware -> CALL_OUT.contains(middleware.type())),

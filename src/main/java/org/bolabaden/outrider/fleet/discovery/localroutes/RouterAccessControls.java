@@ -15,7 +15,7 @@ import org.bolabaden.outrider.fleet.traefik.model.RouterMiddlewareServiceChain;
 record RouterAccessControls(List<RouterMiddlewareServiceChain> passages) {
     /** Returns the guards other than address lists, which the nodes compare by their ranges. */
     List<AccessMiddleware> named() {
-        return guards().filter(one -> !HeaderForwardingPolicy.isList(one))
+        return guards().filter(one -> !HopWithoutProxyProtocolPolicy.isList(one))
                 .map(one -> new AccessMiddleware(kind(one), one.name().replaceFirst("@[^@]*$", "")))
                 .toList();
     }
@@ -39,7 +39,7 @@ record RouterAccessControls(List<RouterMiddlewareServiceChain> passages) {
     }
 
     private static String kind(Middleware guard) {
-        if (HeaderForwardingPolicy.isList(guard)) {
+        if (HopWithoutProxyProtocolPolicy.isList(guard)) {
             return "ipallowlist";
         }
         return guard.type().equals("plugin")

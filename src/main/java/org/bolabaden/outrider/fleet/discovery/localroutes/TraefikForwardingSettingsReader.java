@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
-import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
-/** Reads the {@link TraefikForwardingSettings} of this node from its Traefik and its settings. Pure. */
+/** Reads the {@link AdvertisedTraefikCapabilities} of this node from its Traefik and its settings. Pure. */
 public final class TraefikForwardingSettingsReader {
     // The first Traefik release that logs nothing for Outrider's test connections. Earlier ones log an error when a TCP
     // service has no server.
@@ -35,25 +35,25 @@ public final class TraefikForwardingSettingsReader {
 
     private TraefikForwardingSettingsReader() {}
 
-    public static TraefikForwardingSettings of(
+    public static AdvertisedTraefikCapabilities of(
             NodeSettings settings,
             TraefikConfig config,
             Optional<TraefikVersion> version,
             NodePublicEntryPoints edge,
-            RouterSharingRules rules,
+            RouterAdvertisingRules rules,
             List<WildcardRouter> wide) {
         Map<EntryPointScheme, EntryPoint> entryPoints = new EnumMap<>(EntryPointScheme.class);
         Stream.of(EntryPointScheme.values())
                 .forEach(scheme ->
                         edge.entryPoint(scheme, config).ifPresent(entryPoint -> entryPoints.put(scheme, entryPoint)));
-        Map<EntryPointScheme, TraefikForwardingSettings.OfEntryPoint> facts = new EnumMap<>(EntryPointScheme.class);
+        Map<EntryPointScheme, AdvertisedTraefikCapabilities.OfEntryPoint> facts = new EnumMap<>(EntryPointScheme.class);
         entryPoints.forEach((scheme, entryPoint) -> facts.put(
                 scheme,
                 factsOf(
                         entryPoint,
-                        new HeaderForwardingPolicy(rules.names(), rules.nodes(), entryPoint).guards(config))));
+                        new HopWithoutProxyProtocolPolicy(rules.names(), rules.nodes(), entryPoint).guards(config))));
         boolean provable = NodeConnectivityTestRouters.canBeWritten(settings.templates());
-        return new TraefikForwardingSettings(
+        return new AdvertisedTraefikCapabilities(
                         provable,
                         version.filter(release -> release.isAtLeast(QUIET)).isPresent(),
                         provable
@@ -62,7 +62,7 @@ public final class TraefikForwardingSettingsReader {
                                         .allMatch(TraefikForwardingSettingsReader::knowsItsVisitors),
                         wide,
                         config.tlsOptions().values().stream()
-                                .filter(options -> LocalOnlyRules.fault(options).isEmpty())
+                                .filter(options -> LocalOnlyRouterReasons.fault(options).isEmpty())
                                 .map(TlsOptions::name)
                                 .toList(),
                         facts,
@@ -88,9 +88,9 @@ public final class TraefikForwardingSettingsReader {
                 && !entryPoint.proxyProtocol().insecure();
     }
 
-    private static TraefikForwardingSettings.OfEntryPoint factsOf(EntryPoint entryPoint, List<String> guards) {
+    private static AdvertisedTraefikCapabilities.OfEntryPoint factsOf(EntryPoint entryPoint, List<String> guards) {
         TraefikConfigTree encoded = entryPoint.encodedCharacters();
-        return new TraefikForwardingSettings.OfEntryPoint(
+        return new AdvertisedTraefikCapabilities.OfEntryPoint(
                 ranges(entryPoint.forwardedHeaders()),
                 ranges(entryPoint.proxyProtocol()),
                 guards,

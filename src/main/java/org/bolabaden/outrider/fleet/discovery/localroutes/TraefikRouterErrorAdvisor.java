@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.fleet.traefik.model.RuleRepair;
+import org.bolabaden.outrider.fleet.traefik.model.RuleSyntaxFixer;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
@@ -87,7 +87,7 @@ public record TraefikRouterErrorAdvisor(
     }
 
     private static List<String> names(Router router) {
-        List<String> patterns = HostPatternSharingRules.of(router).stream()
+        List<String> patterns = HostPatternAdvertisingRules.of(router).stream()
                 .map(HostNameOrWildcard::text)
                 .toList();
         List<String> hosts =
@@ -117,7 +117,7 @@ public record TraefikRouterErrorAdvisor(
                     "a rule in the syntax of Traefik 2",
                     "Traefik on " + self + " treats the braces in the rule of " + router.shortName() + " as"
                             + " plain text",
-                    RuleRepair.of(router.ruleText(), router.protocol())
+                    RuleSyntaxFixer.of(router.ruleText(), router.protocol())
                             .map(rule -> set(router, "rule", rule))
                             .orElseGet(() -> set(router, "ruleSyntax", "v2")),
                     false);
@@ -242,7 +242,7 @@ public record TraefikRouterErrorAdvisor(
         List<String> hosts = hosts(router);
         String matcher = router.protocol() == Protocol.HTTP ? "Host" : "HostSNI";
         if (hosts.isEmpty() || OTHER_MATCHER.matcher(rule).find()) {
-            Optional<String> repaired = RuleRepair.of(rule, router.protocol());
+            Optional<String> repaired = RuleSyntaxFixer.of(rule, router.protocol());
             if (repaired.isPresent()) {
                 return set(router, "rule", repaired.get());
             }

@@ -27,13 +27,13 @@ public final class LocalSniClaims {
     private static final int LOWEST_PRIORITY = Integer.MIN_VALUE / 2;
 
     private final Map<Integer, PassthroughEntryPoint> entryPoints;
-    private final PassthroughSharingPolicy policy;
+    private final PassthroughAdvertisingPolicy policy;
     private final RouterPassthroughEligibility faults;
     private final boolean oldRules;
     private final boolean guardsByRouter;
     private final Map<SniName, SniClaim> claims = new TreeMap<>();
     private final Map<SniName, List<Endpoint>> containers = new HashMap<>();
-    private final Set<UnsharedTcpRouter> kept = new LinkedHashSet<>();
+    private final Set<LocalOnlyTcpRouter> kept = new LinkedHashSet<>();
     private final Set<String> judgedHttp = new HashSet<>();
 
     /**
@@ -46,7 +46,7 @@ public final class LocalSniClaims {
             TraefikConfig config,
             Optional<TraefikVersion> version,
             Optional<String> visitors,
-            PassthroughSharingPolicy policy) {
+            PassthroughAdvertisingPolicy policy) {
         this.entryPoints = PassthroughEntryPoint.all(config, visitors);
         this.policy = policy;
         this.faults = new RouterPassthroughEligibility(config, new RouterChainResolver(config), visitors);
@@ -57,7 +57,7 @@ public final class LocalSniClaims {
                 .routers()
                 .values()
                 .forEach(
-                        router -> faults.unclaimed(router).forEach(why -> kept.add(UnsharedTcpRouter.of(router, why))));
+                        router -> faults.unclaimed(router).forEach(why -> kept.add(LocalOnlyTcpRouter.of(router, why))));
         // The entry point for visitors is judged first, so that a name which it passes through is not reported for the
         // other entry points.
         entryPoints.values().stream()
@@ -140,8 +140,8 @@ public final class LocalSniClaims {
                                 .toList(),
                         policy.copies(host),
                         guardsByRouter && kind == SniClaim.Kind.CLIENT_CERTIFICATE
-                                ? Http421RequestRule.of(routers, host)
-                                : Http421RequestRule.WHOLE_HOST));
+                                ? MisdirectedRequestMatcher.of(routers, host)
+                                : MisdirectedRequestMatcher.WHOLE_HOST));
         containers.put(
                 name, routers.stream().flatMap(faults::containers).distinct().toList());
         routers.stream()
@@ -194,7 +194,7 @@ public final class LocalSniClaims {
     }
 
     private void keep(List<Router> routers, String why) {
-        routers.forEach(router -> kept.add(UnsharedTcpRouter.of(router, why)));
+        routers.forEach(router -> kept.add(LocalOnlyTcpRouter.of(router, why)));
     }
 
     Collection<SniClaim> claims() {
@@ -213,7 +213,7 @@ public final class LocalSniClaims {
                 .findFirst();
     }
 
-    List<UnsharedTcpRouter> kept() {
+    List<LocalOnlyTcpRouter> kept() {
         return List.copyOf(kept);
     }
 

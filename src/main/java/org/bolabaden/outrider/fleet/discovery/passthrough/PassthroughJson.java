@@ -63,7 +63,7 @@ public final class PassthroughJson {
         if (claim.copies().isSaid()) {
             into.withObjectProperty("notes").put("copies", claim.copies().word());
         }
-        if (!claim.paths().equals(Http421RequestRule.WHOLE_HOST)) {
+        if (!claim.paths().equals(MisdirectedRequestMatcher.WHOLE_HOST)) {
             ArrayNode paths = into.withObjectProperty("notes").putArray("paths");
             claim.paths()
                     .forEach(one ->
@@ -148,14 +148,14 @@ public final class PassthroughJson {
                         .map(PassthroughJson::printable)
                         .toList(),
                 ReplicaMode.reported(from.at("/notes/copies").asText()),
-                Http421RequestRule.orWholeHost(from.at("/notes/paths")
+                MisdirectedRequestMatcher.orWholeHost(from.at("/notes/paths")
                         .valueStream()
                         .map(PassthroughJson::paths)
                         .toList()));
     }
 
-    private static Http421RequestRule paths(JsonNode from) {
-        return new Http421RequestRule(
+    private static MisdirectedRequestMatcher paths(JsonNode from) {
+        return new MisdirectedRequestMatcher(
                 from.path("condition").asText(), from.path("priority").asInt(Integer.MAX_VALUE));
     }
 

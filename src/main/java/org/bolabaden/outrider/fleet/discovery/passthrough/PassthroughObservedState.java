@@ -23,7 +23,7 @@ public record PassthroughObservedState(
         PassthroughPortProber.Results portTests,
         Set<Endpoint> down,
         Set<Endpoint> listening,
-        List<UnsharedTcpRouter> udp) {
+        List<LocalOnlyTcpRouter> udp) {
 
     /** The facts of a node that has saved and tested nothing. */
     public static final PassthroughObservedState NONE = new PassthroughObservedState(

@@ -27,7 +27,7 @@ public record PassthroughPeers(
         List<String> addresses,
         UnavailablePassthroughReplicas outages,
         List<String> former,
-        SniFailoverRelayPlanner relays) {
+        ActiveStandbySniRelayPlanner relays) {
 
     /** Describes a fleet that has removed no node, seen from a node without relays. */
     public PassthroughPeers(
@@ -37,7 +37,7 @@ public record PassthroughPeers(
             Map<NodeName, Set<String>> refused,
             List<String> addresses,
             UnavailablePassthroughReplicas outages) {
-        this(self, members, peers, refused, addresses, outages, List.of(), SniFailoverRelayPlanner.NONE);
+        this(self, members, peers, refused, addresses, outages, List.of(), ActiveStandbySniRelayPlanner.NONE);
     }
 
     /** Returns this fleet with those addresses of removed nodes. */
@@ -54,7 +54,7 @@ public record PassthroughPeers(
     }
 
     /** Returns this fleet as a node with those relays sees it. */
-    public PassthroughPeers with(SniFailoverRelayPlanner own) {
+    public PassthroughPeers with(ActiveStandbySniRelayPlanner own) {
         return new PassthroughPeers(self, members, peers, refused, addresses, outages, former, own);
     }
 

@@ -127,7 +127,7 @@ final class PassthroughPlan {
     Map<PassthroughPortProber.Port, PassthroughPortProber.Request> allQuestions() {
         Map<PassthroughPortProber.Port, PassthroughPortProber.Request> all = questions();
         sharedHere()
-                .flatMap(choice -> SniFailoverRelayRouting.ownPort(choice).stream())
+                .flatMap(choice -> ActiveStandbySniRelayRouting.ownPort(choice).stream())
                 .forEach(port -> all.put(port, fleet.relays().ownTest()));
         return all;
     }
@@ -156,7 +156,7 @@ final class PassthroughPlan {
         for (SniRouteDecision choice : choices) {
             SniRouterBuilder routing =
                     new SniRouterBuilder(choice, leases, usable.getOrDefault(choice.name(), Set.of()), portTests);
-            SniFailoverRelayRouting relay = new SniFailoverRelayRouting(choice, listening, portTests);
+            ActiveStandbySniRelayRouting relay = new ActiveStandbySniRelayRouting(choice, listening, portTests);
             routing.router().map(relay::relayed).ifPresent(router -> tcp.put(choice.name(), router));
             relay.ownRouter().ifPresent(aboveLabels::add);
             relay.whyLasting().ifPresent(why -> lasting.put(choice.name(), why));

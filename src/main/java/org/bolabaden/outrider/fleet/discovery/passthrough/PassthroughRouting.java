@@ -23,7 +23,7 @@ public final class PassthroughRouting {
     private final PassthroughAdvertisement offers;
     private final PassthroughStateFile.Content toStore;
     private final PassthroughObservedState facts;
-    private final List<SniFailoverRelay> relays;
+    private final List<ActiveStandbySniRelay> relays;
 
     private PassthroughRouting(
             Optional<LocalSniClaims> local,
@@ -40,7 +40,7 @@ public final class PassthroughRouting {
         Optional<PassthroughPlan> acting = facts.unleased() == UnleasedRouters.PRESENT ? Optional.empty() : plan;
         this.outcome = acting.map(known -> known.outcome(stored, facts.portTests(), facts.listening()));
         this.relays = fleet.relays().all().stream()
-                .map(relay -> new SniFailoverRelay(
+                .map(relay -> new ActiveStandbySniRelay(
                         relay.name(), relay.links(), acting.flatMap(known -> known.turn(relay.name()))))
                 .toList();
         // Without a directory for Traefik there is no router file, and so no router to wait for.
@@ -103,7 +103,7 @@ public final class PassthroughRouting {
     }
 
     /** Returns the relays for HAProxy, each with its turn. */
-    public List<SniFailoverRelay> relays() {
+    public List<ActiveStandbySniRelay> relays() {
         return relays;
     }
 
@@ -147,7 +147,7 @@ public final class PassthroughRouting {
     }
 
     /** Returns this node's routers that are not passed through. */
-    public List<UnsharedTcpRouter> kept() {
+    public List<LocalOnlyTcpRouter> kept() {
         return Stream.concat(local.stream().flatMap(own -> own.kept().stream()), facts.udp().stream())
                 .toList();
     }

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMo
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.files.MonitoredStateWriter;
+import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
@@ -23,13 +23,13 @@ public final class PassthroughStateCollector implements AutoCloseable {
     private final List<NodeSettings.Template> templates;
     private final Runnable changed;
     private final PassthroughStateFile disk;
-    private final MonitoredStateWriter kept;
+    private final FailureReportingStateWriter kept;
     private final PassthroughConnectivityProber checks;
 
     private volatile PassthroughStateFile.Content stored;
     private volatile OptionalLong loaded = OptionalLong.empty();
     private volatile UnleasedRouters unleased;
-    private volatile List<UnsharedTcpRouter> udp = List.of();
+    private volatile List<LocalOnlyTcpRouter> udp = List.of();
 
     // Only the poller's thread uses this field.
     private Optional<TraefikConfig> unasked = Optional.empty();
@@ -52,7 +52,7 @@ public final class PassthroughStateCollector implements AutoCloseable {
         this.templates = templates;
         this.changed = changed;
         this.disk = PassthroughStateFile.in(stateDirectory);
-        this.kept = new MonitoredStateWriter(
+        this.kept = new FailureReportingStateWriter(
                 events, "no new host name gets TLS passthrough, and none moves to another node");
         this.stored = disk.read();
         this.checks =
@@ -145,9 +145,9 @@ public final class PassthroughStateCollector implements AutoCloseable {
         }
     }
 
-    private static List<UnsharedTcpRouter> udpRouters(TraefikApi api) throws IOException {
+    private static List<LocalOnlyTcpRouter> udpRouters(TraefikApi api) throws IOException {
         return api.list("udp/routers").stream()
-                .map(router -> new UnsharedTcpRouter(
+                .map(router -> new LocalOnlyTcpRouter(
                         router.path("name").asText(),
                         "UDP",
                         "it is a UDP router, and a datagram has no server name by which another node could pass it on"))

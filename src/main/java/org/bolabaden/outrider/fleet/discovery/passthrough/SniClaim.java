@@ -30,7 +30,7 @@ public record SniClaim(
         Instant since,
         List<String> guards,
         ReplicaMode copies,
-        List<Http421RequestRule> paths) {
+        List<MisdirectedRequestMatcher> paths) {
     public SniClaim {
         guards = List.copyOf(guards);
         paths = List.copyOf(paths);
@@ -61,7 +61,7 @@ public record SniClaim(
                 since,
                 guards,
                 copies,
-                Http421RequestRule.WHOLE_HOST);
+                MisdirectedRequestMatcher.WHOLE_HOST);
     }
 
     /** The kinds of router that can have a server name. If a name has both, Traefik takes the first kind. */
@@ -98,14 +98,14 @@ public record SniClaim(
 
     /** Only a newer Traefik's claims list their paths. Otherwise the highest router tells, whose priority is the length of its rule. */
     boolean hasOtherPathsThan(SniClaim other) {
-        if (paths.equals(Http421RequestRule.WHOLE_HOST) || other.paths.equals(Http421RequestRule.WHOLE_HOST)) {
+        if (paths.equals(MisdirectedRequestMatcher.WHOLE_HOST) || other.paths.equals(MisdirectedRequestMatcher.WHOLE_HOST)) {
             return !router.equals(other.router) && priority != ("Host(`" + name.host() + "`)").length();
         }
         return !conditions().equals(other.conditions());
     }
 
     private Set<String> conditions() {
-        return paths.stream().map(Http421RequestRule::condition).collect(Collectors.toSet());
+        return paths.stream().map(MisdirectedRequestMatcher::condition).collect(Collectors.toSet());
     }
 
     private boolean isByAddress() {

@@ -111,7 +111,7 @@ record SniRouterBuilder(
     private List<PassthroughRouters.Misdirected> misdirectedAt(PassthroughEntryPoint at) {
         String host = choice.name().host();
         List<PassthroughRouters.Misdirected> routers = new ArrayList<>();
-        for (Http421RequestRule paths : guardedAt(at)) {
+        for (MisdirectedRequestMatcher paths : guardedAt(at)) {
             String name = choice.name() + (routers.isEmpty() ? "" : ":" + routers.size());
             routers.add(new PassthroughRouters.Misdirected(
                     name, host, paths.condition(), at.aboveHttps(host, paths.priority()), at.name()));
@@ -123,11 +123,11 @@ record SniRouterBuilder(
      * Returns the requests that any owner refuses. Where this node ends the TLS of the host's own connections, it refuses all: no rule
      * can tell these connections, for which the owner demands a certificate, from those of another name.
      */
-    private List<Http421RequestRule> guardedAt(PassthroughEntryPoint at) {
+    private List<MisdirectedRequestMatcher> guardedAt(PassthroughEntryPoint at) {
         if (choice.own().isPresent() || choice.entryPoint().isEmpty() || at.hasHttp3()) {
-            return Http421RequestRule.WHOLE_HOST;
+            return MisdirectedRequestMatcher.WHOLE_HOST;
         }
-        return Http421RequestRule.orWholeHost(choice.others().stream()
+        return MisdirectedRequestMatcher.orWholeHost(choice.others().stream()
                 .flatMap(owner -> owner.claim().paths().stream())
                 .distinct()
                 .toList());

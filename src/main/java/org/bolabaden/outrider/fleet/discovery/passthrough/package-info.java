@@ -9,7 +9,7 @@
  * <ul>
  *   <li>As an owner, {@code LocalSniClaims} sorts the routers into claims and unshared routers.
  *   <li>As the visitor's node, {@code SniRouteDecision} picks the owner of each name, and {@code PassthroughPlan} makes the routers.
- *   <li>{@code SniFailoverRelayRouting} leads {@code one-at-a-time} names through HAProxy, which ends their sessions when the turn passes.
+ *   <li>{@code ActiveStandbySniRelayRouting} leads {@code one-at-a-time} names through HAProxy, which ends their sessions when the turn passes.
  *   <li>{@code PassthroughStateCollector} has the threads' state, and writes the files.
  * </ul>
  */

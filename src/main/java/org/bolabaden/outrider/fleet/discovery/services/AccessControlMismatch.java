@@ -14,12 +14,12 @@ import org.bolabaden.outrider.support.observe.Event;
  * Copies of an application whose guards are of the same kinds, but have other names. One {@code forwardAuth} may be a login and the
  * other only ban addresses, which Outrider cannot tell. The copies are twins, and the user is told. Pure.
  */
-public record AccessControlMismatch(SharedRoute route) {
+public record AccessControlMismatch(FleetWideRoute route) {
     private static final String REMEDY =
             "If the middlewares let in the same clients, give them the same names on all nodes. If not, add the"
                     + " missing middleware to the less protected copy.";
 
-    public static Stream<AccessControlMismatch> among(List<SharedRoute> routes) {
+    public static Stream<AccessControlMismatch> among(List<FleetWideRoute> routes) {
         return routes.stream()
                 .filter(route -> route.owners().size() > 1 && route.route().login() && !route.isGone())
                 .filter(route -> route.owners().values().stream()
@@ -33,7 +33,7 @@ public record AccessControlMismatch(SharedRoute route) {
     }
 
     /** Returns a warning for each route that has such copies now, and did not have them before. */
-    public static Stream<Event> events(List<SharedRoute> before, List<SharedRoute> now) {
+    public static Stream<Event> events(List<FleetWideRoute> before, List<FleetWideRoute> now) {
         List<String> told = among(before).map(AccessControlMismatch::what).toList();
         return among(now)
                 .filter(one -> !told.contains(one.what()))

@@ -32,7 +32,7 @@ public record DiscoveredBackend(
     }
 
     private static Stream<DiscoveredBackend> of(
-            Backend backend, SharedRoute route, Map<String, LocalRouteContainer> containers) {
+            Backend backend, FleetWideRoute route, Map<String, LocalRouteContainer> containers) {
         return Stream.ofNullable(route.owners().get(backend.node()))
                 .map(offered -> new DiscoveredBackend(
                         backend,

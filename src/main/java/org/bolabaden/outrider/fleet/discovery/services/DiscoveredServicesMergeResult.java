@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.HaproxyToLocalTraefikHop;
@@ -41,7 +41,7 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
  * @param registry the files' registry plus the services of the routes; unchanged if nothing is discovered
  */
 public record DiscoveredServicesMergeResult(
-        List<SharedRoute> routes,
+        List<FleetWideRoute> routes,
         List<UnforwardablePeerRoute> unserved,
         List<RejectedHostNameClaim> refused,
         Registry registry) {
@@ -67,7 +67,7 @@ public record DiscoveredServicesMergeResult(
      * @param files the registry of services.yaml, with the services of Outrider's own labels
      */
     public static DiscoveredServicesMergeResult of(
-            NodeSettings settings, Registry files, Input known, ForwardingMethodSelector hops, SharedRoutes all) {
+            NodeSettings settings, Registry files, Input known, ForwardingMethodSelector hops, FleetWideRoutes all) {
         HostNameOwnershipRules owners = new HostNameOwnershipRules(files, known.nodes());
         RejectedHostClaimHandler refused = new RejectedHostClaimHandler(hops.self(), all.routes(), all.refused());
         Map<HostNameOrWildcard, HostNameRouters> hosts = HostNameRouters.byHost(hops.self(), hops.offers());
@@ -76,10 +76,10 @@ public record DiscoveredServicesMergeResult(
         HostPatternExclusions patterns = new HostPatternExclusions(hops.self(), hops.offers(), files, all.refused());
         List<UnforwardablePeerRoute> yielded = new ArrayList<>();
         Map<ServiceName, Service> discovered = new LinkedHashMap<>();
-        List<SharedRoute> routes = new ArrayList<>();
+        List<FleetWideRoute> routes = new ArrayList<>();
         List<UnforwardablePeerRoute> unserved =
                 new ArrayList<>(refused.unserved().toList());
-        for (SharedRoute shared : all.routes()) {
+        for (FleetWideRoute shared : all.routes()) {
             List<RouteForwardingPlan> variants = new ArrayList<>();
             tcp.unserved(hops.self(), shared).forEach(yielded::add);
             for (EntryPointScheme scheme : EntryPointScheme.values()) {
@@ -99,7 +99,7 @@ public record DiscoveredServicesMergeResult(
                 routes.add(shared);
                 discovered.put(
                         shared.name(),
-                        new SharedRouteServiceBuilder(settings, files.discovery(), hops, known.containers())
+                        new FleetWideRouteServiceBuilder(settings, files.discovery(), hops, known.containers())
                                 .of(shared, variants));
             }
         }
@@ -124,10 +124,10 @@ public record DiscoveredServicesMergeResult(
     }
 
     /** An open pattern that cannot be passed on leaves its requests to the lower routers, as it does while it is not shared. */
-    private static boolean mustBeRefused(NodeForwardingConfig.Closed requests, SharedRoutes all) {
+    private static boolean mustBeRefused(NodeForwardingConfig.Closed requests, FleetWideRoutes all) {
         return !requests.host().isPattern()
                 || all.routes().stream()
-                        .map(SharedRoute::route)
+                        .map(FleetWideRoute::route)
                         .noneMatch(route -> route.rule().equals(requests.rule())
                                 && route.protection().equals(Claim.Guard.NONE));
     }
@@ -142,7 +142,7 @@ public record DiscoveredServicesMergeResult(
         }
         List<String> defined = hops.own()
                 .flatMap(NodeRouteAdvertisement::facts)
-                .map(TraefikForwardingSettings::tlsOptions)
+                .map(AdvertisedTraefikCapabilities::tlsOptions)
                 .orElse(List.of());
         Optional<String> options = Optional.ofNullable(hosts.get(closed.host()))
                 .flatMap(host -> host.tlsOptionsForeignTo(hops.self()))

@@ -27,18 +27,18 @@ public record HealthCheckRateLimit(Map<ServiceName, Duration> least) {
      * Computes the minimum time between health checks for each route's backends. A route with a check in services.yaml
      * keeps the interval given there.
      */
-    public static HealthCheckRateLimit of(List<SharedRoute> routes, DiscoveryRules rules, NodeName self) {
+    public static HealthCheckRateLimit of(List<FleetWideRoute> routes, DiscoveryRules rules, NodeName self) {
         Map<Duration, Integer> sharing = routes.stream()
                 .collect(Collectors.toMap(
                         route -> share(route, self), route -> route.owners().size(), Integer::sum));
         return new HealthCheckRateLimit(routes.stream()
                 .filter(route -> rules.of(route.route().host().text()).check().isEmpty())
                 .collect(Collectors.toUnmodifiableMap(
-                        SharedRoute::name,
+                        FleetWideRoute::name,
                         route -> share(route, self).multipliedBy(sharing.getOrDefault(share(route, self), 1)))));
     }
 
-    private static Duration share(SharedRoute route, NodeName self) {
+    private static Duration share(FleetWideRoute route, NodeName self) {
         if (route.owners().size() > 1) {
             return FOR_EACH_IN_A_POOL;
         }

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
@@ -34,7 +34,7 @@ record HostNameRouters(
             NodeName self, Map<NodeName, NodeRouteAdvertisement> offers) {
         List<WildcardRouter> wide = Optional.ofNullable(offers.get(self))
                 .flatMap(NodeRouteAdvertisement::facts)
-                .map(TraefikForwardingSettings::wide)
+                .map(AdvertisedTraefikCapabilities::wide)
                 .orElse(List.of());
         Map<HostNameOrWildcard, HostNameRouters> all = new TreeMap<>();
         Function<HostNameOrWildcard, HostNameRouters> of = host -> all.computeIfAbsent(

@@ -18,12 +18,12 @@ import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 public final class RouteEvents {
     private RouteEvents() {}
 
-    public static List<Event> between(List<SharedRoute> before, List<SharedRoute> after) {
-        Map<ServiceName, SharedRoute> old = byName(before);
-        Map<ServiceName, SharedRoute> now = byName(after);
+    public static List<Event> between(List<FleetWideRoute> before, List<FleetWideRoute> after) {
+        Map<ServiceName, FleetWideRoute> old = byName(before);
+        Map<ServiceName, FleetWideRoute> now = byName(after);
         List<Event> events = new ArrayList<>();
         now.forEach((name, route) -> {
-            Optional<SharedRoute> was = Optional.ofNullable(old.get(name));
+            Optional<FleetWideRoute> was = Optional.ofNullable(old.get(name));
             boolean served = was.filter(known -> !known.isGone()).isPresent();
             if (!route.isGone() && !served) {
                 events.add(Event.info("route_found")
@@ -33,7 +33,7 @@ public final class RouteEvents {
                                 + ", so all nodes now accept its requests"));
             }
             List<NodeName> contesting = route.contesting();
-            List<NodeName> contestingBefore = was.map(SharedRoute::contesting).orElse(List.of());
+            List<NodeName> contestingBefore = was.map(FleetWideRoute::contesting).orElse(List.of());
             if (!contesting.isEmpty() && !contesting.equals(contestingBefore)) {
                 events.add(Event.warn("route_contested").service(name).reason(contest(route)));
             } else if (contesting.isEmpty() && !contestingBefore.isEmpty()) {
@@ -60,7 +60,7 @@ public final class RouteEvents {
                         refusal -> refusal.claim().host().text(), RejectedHostNameClaim::reason, (first, _) -> first));
     }
 
-    private static String contest(SharedRoute route) {
+    private static String contest(FleetWideRoute route) {
         Map.Entry<NodeName, AdvertisedRoute> other =
                 route.apart().entrySet().iterator().next();
         boolean copies = other.getValue().application().equals(route.route().application());
@@ -82,7 +82,7 @@ public final class RouteEvents {
         return nodes.stream().map(NodeName::value).collect(Collectors.joining(", "));
     }
 
-    private static Map<ServiceName, SharedRoute> byName(List<SharedRoute> routes) {
-        return routes.stream().collect(Collectors.toMap(SharedRoute::name, Function.identity()));
+    private static Map<ServiceName, FleetWideRoute> byName(List<FleetWideRoute> routes) {
+        return routes.stream().collect(Collectors.toMap(FleetWideRoute::name, Function.identity()));
     }
 }

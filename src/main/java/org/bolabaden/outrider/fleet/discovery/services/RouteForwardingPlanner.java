@@ -15,9 +15,9 @@ import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.HopUnavailableReasons;
@@ -31,7 +31,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
  */
 record RouteForwardingPlanner(
         ForwardingMethodSelector hops,
-        SharedRoute shared,
+        FleetWideRoute shared,
         EntryPointScheme scheme,
         HostNameRouters host,
         HostPatternExclusions patterns) {
@@ -134,8 +134,8 @@ record RouteForwardingPlanner(
     private Optional<String> unknown(NodeName node) {
         return offered(node)
                 .map(AdvertisedRouter::needs)
-                .filter(needs -> needs.level() == HeaderForwardingRequirements.Level.UNKNOWN)
-                .map(HeaderForwardingRequirements::cause);
+                .filter(needs -> needs.level() == NonProxyProtocolHopConditions.Level.UNKNOWN)
+                .map(NonProxyProtocolHopConditions::cause);
     }
 
     private Map<NodeName, URI> edges(List<NodeName> reached) {
@@ -163,7 +163,7 @@ record RouteForwardingPlanner(
     private Optional<String> tlsOptions() {
         List<String> known = hops.own()
                 .flatMap(NodeRouteAdvertisement::facts)
-                .map(TraefikForwardingSettings::tlsOptions)
+                .map(AdvertisedTraefikCapabilities::tlsOptions)
                 .orElse(List.of());
         String usual = Optional.of(hops.ownSettings(scheme).tlsOptions())
                 .filter(name -> !name.isEmpty())

@@ -56,7 +56,7 @@ record RouterPriorities(
      * Returns the normal priority of Outrider's routers for the route. If a local container has a router for it too,
      * the priority is lower than that router's.
      */
-    int below(SharedRoute shared) {
+    int below(FleetWideRoute shared) {
         String rule = shared.route().rule();
         int claimed = claimed(shared);
         int[] atHome = rivals(Kind.HOME)
@@ -92,7 +92,7 @@ record RouterPriorities(
      *
      * @return empty if this node has no such label, or a router with an unknown rule has that priority
      */
-    OptionalInt above(SharedRoute shared) {
+    OptionalInt above(FleetWideRoute shared) {
         return served(shared).stream()
                 .filter(label -> canRise(shared, label))
                 .mapToInt(RouterPriorityArithmetic::above)
@@ -104,7 +104,7 @@ record RouterPriorities(
      * express the order. These are the rules of higher routes that may end up with the same priority, and those of
      * local containers with equal priority, whose requests two nodes would otherwise forward to each other.
      */
-    List<String> except(SharedRoute shared) {
+    List<String> except(FleetWideRoute shared) {
         int claimed = claimed(shared);
         int usual = below(shared);
         Stream<CompetingRouter> equal =
@@ -125,7 +125,7 @@ record RouterPriorities(
      * Returns the router, ranked above the local container's, that refuses requests from nodes which did not handle the
      * visitor's address as the route requires; empty if the route does not depend on that address.
      */
-    Optional<RouteForwardingPlan.Guard> guard(SharedRoute shared) {
+    Optional<RouteForwardingPlan.Guard> guard(FleetWideRoute shared) {
         return own(shared)
                 .flatMap(label -> label.variant(scheme))
                 .filter(variant -> variant.needs().terms().matter())
@@ -147,11 +147,11 @@ record RouterPriorities(
     }
 
     /** The lowest priority that a node's label gives the route. */
-    int claimed(SharedRoute shared) {
+    int claimed(FleetWideRoute shared) {
         return claims(shared).min().orElse(0);
     }
 
-    private IntStream claims(SharedRoute shared) {
+    private IntStream claims(FleetWideRoute shared) {
         return Stream.concat(shared.owners().values().stream(), shared.apart().values().stream())
                 .flatMap(route -> route.variant(scheme).stream())
                 .mapToInt(AdvertisedRouter::priority);
@@ -175,14 +175,14 @@ record RouterPriorities(
                 || rivals(Kind.WIDE).anyMatch(wide -> wide.priority() == priority);
     }
 
-    private boolean canRise(SharedRoute shared, int from) {
+    private boolean canRise(FleetWideRoute shared, int from) {
         return nextAbove(shared, from)
                 .allMatch(other -> AdvertisedRouteValidator.isRule(
                         other.rule(), shared.route().host()));
     }
 
     /** Returns the routers whose priority is one step above the given one, except those of the route's own twins. */
-    private Stream<CompetingRouter> nextAbove(SharedRoute shared, int priority) {
+    private Stream<CompetingRouter> nextAbove(FleetWideRoute shared, int priority) {
         int next = RouterPriorityArithmetic.above(priority);
         boolean twinThere = claims(shared).anyMatch(claim -> claim == next);
         return rivals.stream()
@@ -195,7 +195,7 @@ record RouterPriorities(
      * Returns the priority of the local container's router for the route. It is empty if there is none, or if the
      * container is no twin of the owners' containers, so that its visitors must not go there.
      */
-    private Optional<Integer> served(SharedRoute shared) {
+    private Optional<Integer> served(FleetWideRoute shared) {
         return own(shared)
                 .filter(label -> !shared.apart().containsKey(self)
                         && (shared.owners().containsKey(self) || label.isOfTheSame(shared.route())))
@@ -207,7 +207,7 @@ record RouterPriorities(
      * Returns this node's own version of the shared route, from its containers' labels. After a router is renamed both
      * versions are known for a while, and the existing one is preferred to the removed one.
      */
-    private Optional<AdvertisedRoute> own(SharedRoute shared) {
+    private Optional<AdvertisedRoute> own(FleetWideRoute shared) {
         return labels.stream()
                 .filter(label -> label.isUnderSameRule(shared.route())
                         && (shared.isClaimedBy(self) || label.isOfTheSame(shared.route())))

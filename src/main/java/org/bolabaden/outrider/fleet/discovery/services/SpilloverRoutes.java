@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.HaproxyToLocalTraefikHop;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
@@ -29,9 +29,9 @@ record SpilloverRoutes(
 
     /** Returns the value of {@link NodeForwardingConfig#waysBack}. */
     Map<ServiceName, List<NodeForwardingConfig.Target>> of(
-            List<SharedRoute> routes, Map<ServiceName, Service> services) {
+            List<FleetWideRoute> routes, Map<ServiceName, Service> services) {
         Map<ServiceName, List<NodeForwardingConfig.Target>> ways = new HashMap<>();
-        for (SharedRoute shared : routes) {
+        for (FleetWideRoute shared : routes) {
             AdvertisedRoute own = shared.owners().get(hops.self());
             if (own != null && shared.owners().size() > 1 && mayShare(shared, own)) {
                 List<NodeForwardingConfig.Target> back =
@@ -48,7 +48,7 @@ record SpilloverRoutes(
     }
 
     /** A visitor must meet the same guards at each copy, and must not get a rate limit's allowance once at each. */
-    private boolean mayShare(SharedRoute shared, AdvertisedRoute own) {
+    private boolean mayShare(FleetWideRoute shared, AdvertisedRoute own) {
         LocalRouteContainer container = containers.get(own.key());
         return container != null
                 && !container.remembers()
@@ -67,7 +67,7 @@ record SpilloverRoutes(
         return own.variant(variant.scheme())
                 .filter(_ -> variant.above().isPresent() && !variant.edges().isEmpty())
                 .filter(offered -> variant.hopKind() != RouteForwardingPlan.HopKind.HEADERS
-                        || (offered.needs().level() == HeaderForwardingRequirements.Level.NOTHING
+                        || (offered.needs().level() == NonProxyProtocolHopConditions.Level.NOTHING
                                 && !offered.needs().excused()))
                 .flatMap(_ -> new HaproxyToLocalTraefikHop(hops).besideOwners(variant));
     }

@@ -63,7 +63,7 @@ public record TcpRouterHosts(Set<String> hosts) {
     /**
      * Returns the routes of other nodes that this node does not serve over HTTPS because a TCP router has their host.
      */
-    Stream<UnforwardablePeerRoute> unserved(NodeName self, SharedRoute shared) {
+    Stream<UnforwardablePeerRoute> unserved(NodeName self, FleetWideRoute shared) {
         AdvertisedRoute route = shared.route();
         return shared.owners().keySet().stream()
                 .filter(node -> !node.equals(self)

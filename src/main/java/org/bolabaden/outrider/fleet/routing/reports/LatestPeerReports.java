@@ -25,7 +25,7 @@ import org.bolabaden.outrider.fleet.holder.PeerElectionReports;
 public record LatestPeerReports(
         Map<NodeName, Optional<NodeRouteAdvertisement>> offers,
         Map<NodeName, List<PublishedPortService>> containers,
-        Map<NodeName, ClaimAgeReport> ages,
+        Map<NodeName, HostOwnershipTimestampReport> ages,
         Map<NodeName, GoneServicesReport> gone,
         Set<NodeName> unanswered,
         boolean removed,
@@ -40,7 +40,7 @@ public record LatestPeerReports(
     public LatestPeerReports(
             Map<NodeName, Optional<NodeRouteAdvertisement>> offers,
             Map<NodeName, List<PublishedPortService>> containers,
-            Map<NodeName, ClaimAgeReport> ages,
+            Map<NodeName, HostOwnershipTimestampReport> ages,
             Map<NodeName, GoneServicesReport> gone,
             Set<NodeName> unanswered) {
         this(offers, containers, ages, gone, unanswered, false, Set.of(), PeerElectionReports.NONE);

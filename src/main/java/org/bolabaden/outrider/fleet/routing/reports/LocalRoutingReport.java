@@ -16,16 +16,16 @@ import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
 public record LocalRoutingReport(
         Optional<NodeRouteAdvertisement> offers,
         List<PublishedPortService> containers,
-        ClaimAgeReport ages,
+        HostOwnershipTimestampReport ages,
         GoneServicesReport gone,
         RouteHolderElectionReport holders) {
 
     public static final LocalRoutingReport NONE =
-            new LocalRoutingReport(Optional.empty(), List.of(), ClaimAgeReport.NONE);
+            new LocalRoutingReport(Optional.empty(), List.of(), HostOwnershipTimestampReport.NONE);
 
     /** Creates the report of a node that knows of no gone name. */
     public LocalRoutingReport(
-            Optional<NodeRouteAdvertisement> offers, List<PublishedPortService> containers, ClaimAgeReport ages) {
+            Optional<NodeRouteAdvertisement> offers, List<PublishedPortService> containers, HostOwnershipTimestampReport ages) {
         this(offers, containers, ages, GoneServicesReport.NONE, RouteHolderElectionReport.EMPTY);
     }
 }

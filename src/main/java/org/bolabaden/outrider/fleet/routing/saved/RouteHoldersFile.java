@@ -5,8 +5,8 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
-import org.bolabaden.outrider.fleet.routing.reports.HolderReportJson;
+import org.bolabaden.outrider.fleet.holder.StoredRouteHolders;
+import org.bolabaden.outrider.fleet.routing.reports.RouteHolderElectionReportJson;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.observe.Event;
@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 import org.bolabaden.outrider.support.process.BootId;
 
-/** The file {@code holders.json} in the state directory, which holds a {@link RouteHolderLedger}. */
+/** The file {@code holders.json} in the state directory, which holds a {@link StoredRouteHolders}. */
 final class RouteHoldersFile {
     private static final String NAME = "holders.json";
     private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "holders");
@@ -25,13 +25,13 @@ final class RouteHoldersFile {
     private record Stored(
             String knowledge,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean waits,
-            HolderReportJson holders,
+            RouteHolderElectionReportJson holders,
             Optional<String> boot)
             implements JsonRecord {
-        RouteHolderLedger toLedger() {
-            RouteHolderLedger stored = RouteHolderLedger.of(
-                    LowerCaseEnum.of(RouteHolderLedger.Knowledge.values(), knowledge)
-                            .orElse(RouteHolderLedger.Knowledge.LOST),
+        StoredRouteHolders toLedger() {
+            StoredRouteHolders stored = StoredRouteHolders.of(
+                    LowerCaseEnum.of(StoredRouteHolders.Knowledge.values(), knowledge)
+                            .orElse(StoredRouteHolders.Knowledge.LOST),
                     waits,
                     holders.toReport());
             return boot.map(BootId.read()::equals).orElse(true) ? stored : stored.afterBoot();
@@ -39,25 +39,25 @@ final class RouteHoldersFile {
     }
 
     /** Reads the file. One that cannot be read is reported, and counts as lost. */
-    static RouteHolderLedger read(Path stateDirectory, EventSink events) {
+    static StoredRouteHolders read(Path stateDirectory, EventSink events) {
         try {
-            return FILE.read(stateDirectory.resolve(NAME), Stored::toLedger).orElse(RouteHolderLedger.UNSAVED);
+            return FILE.read(stateDirectory.resolve(NAME), Stored::toLedger).orElse(StoredRouteHolders.UNSAVED);
         } catch (IOException unreadable) {
             events.emit(Event.warn("state_unreadable")
                     .reason(unreadable.getMessage()
                             + "; the active copy for each port is unknown until another node answers"));
-            return RouteHolderLedger.empty(RouteHolderLedger.Knowledge.LOST);
+            return StoredRouteHolders.empty(StoredRouteHolders.Knowledge.LOST);
         }
     }
 
     /** Writes the file atomically. It is on the disk when this method returns. */
-    static void write(Path stateDirectory, RouteHolderLedger ledger) throws IOException {
+    static void write(Path stateDirectory, StoredRouteHolders ledger) throws IOException {
         FILE.write(
                 stateDirectory.resolve(NAME),
                 new Stored(
                         ledger.knowledge().word(),
                         ledger.waits(),
-                        HolderReportJson.of(ledger.stored()),
+                        RouteHolderElectionReportJson.of(ledger.stored()),
                         Optional.of(BootId.read())));
     }
 }

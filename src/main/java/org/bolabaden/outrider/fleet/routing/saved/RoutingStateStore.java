@@ -9,10 +9,10 @@ import org.bolabaden.outrider.fleet.discovery.HostNameOwnersFile;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoutesFile;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
-import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
+import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
 import org.bolabaden.outrider.fleet.gone.GoneServicesFile;
-import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
-import org.bolabaden.outrider.support.files.MonitoredStateWriter;
+import org.bolabaden.outrider.fleet.holder.StoredRouteHolders;
+import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
@@ -20,33 +20,33 @@ import org.bolabaden.outrider.support.observe.EventSink;
 public final class RoutingStateStore {
 
     private final Path stateDirectory;
-    private final MonitoredStateWriter routes;
-    private final MonitoredStateWriter containers;
-    private final MonitoredStateWriter owners;
-    private final MonitoredStateWriter gone;
-    private final MonitoredStateWriter labels;
-    private final MonitoredStateWriter holders;
+    private final FailureReportingStateWriter routes;
+    private final FailureReportingStateWriter containers;
+    private final FailureReportingStateWriter owners;
+    private final FailureReportingStateWriter gone;
+    private final FailureReportingStateWriter labels;
+    private final FailureReportingStateWriter holders;
     private SavedRouting written;
-    private RouteHolderLedger writtenHolders;
+    private StoredRouteHolders writtenHolders;
 
     /** Reads what an earlier process saved. A file that cannot be read is reported, and counts as empty. */
     public RoutingStateStore(Path stateDirectory, EventSink events) {
         this.stateDirectory = stateDirectory;
-        this.routes = new MonitoredStateWriter(
+        this.routes = new FailureReportingStateWriter(
                 events, "after a restart, the services of unreachable nodes would not be known");
-        this.containers = new MonitoredStateWriter(
+        this.containers = new FailureReportingStateWriter(
                 events, "after a restart, the services of other nodes' containers would not be known");
-        this.owners = new MonitoredStateWriter(
+        this.owners = new FailureReportingStateWriter(
                 events, "after a restart, host names would be assigned to their dead nodes again" + " for a while");
-        this.gone = new MonitoredStateWriter(
+        this.gone = new FailureReportingStateWriter(
                 events,
                 "after a restart, Outrider would not know which services"
                         + " have stopped, or were cleared by 'outrider forget'");
-        this.holders = new MonitoredStateWriter(
+        this.holders = new FailureReportingStateWriter(
                 events,
                 "after a restart, clients could reach a standby copy in place of the active one, until another node answers");
         this.writtenHolders = RouteHoldersFile.read(stateDirectory, events);
-        this.labels = new MonitoredStateWriter(
+        this.labels = new FailureReportingStateWriter(
                 events, "after a restart, Outrider's labels would not be known until Docker answers");
         Map<NodeName, NodeRouteAdvertisement> lastRoutes = readRoutes(stateDirectory, events);
         HostNameOwnersFile lastOwners = HostNameOwnersFile.read(stateDirectory);
@@ -59,14 +59,14 @@ public final class RoutingStateStore {
                 writtenHolders);
     }
 
-    private static GoneServiceLedger readGone(Path stateDirectory, EventSink events) {
+    private static FleetGoneServiceNotices readGone(Path stateDirectory, EventSink events) {
         try {
             return GoneServicesFile.read(stateDirectory);
         } catch (IOException unreadable) {
             events.emit(Event.warn("state_unreadable")
                     .reason(unreadable.getMessage()
                             + "; containers of this node that stopped over ten minutes ago are forgotten"));
-            return GoneServiceLedger.EMPTY;
+            return FleetGoneServiceNotices.EMPTY;
         }
     }
 
@@ -96,7 +96,7 @@ public final class RoutingStateStore {
     }
 
     /** Writes the holders alone, if they have changed. */
-    public void save(RouteHolderLedger next) {
+    public void save(StoredRouteHolders next) {
         if (!next.equals(writtenHolders) || holders.isBehind()) {
             holders.write(() -> RouteHoldersFile.write(stateDirectory, next));
         }

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.fleet.discovery.HostNameOwnersFile;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
-import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
-import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
+import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
+import org.bolabaden.outrider.fleet.holder.StoredRouteHolders;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 
 /**
@@ -29,18 +29,18 @@ public record SavedRouting(
         Map<NodeName, NodeRouteAdvertisement> routes,
         SavedContainersFile containers,
         HostNameOwnersFile owners,
-        GoneServiceLedger gone,
+        FleetGoneServiceNotices gone,
         Map<String, ReplicaMode> labels,
-        RouteHolderLedger holders) {
+        StoredRouteHolders holders) {
 
     /** The state of a node that has saved nothing. */
     public static final SavedRouting NONE = new SavedRouting(
             Map.of(),
             SavedContainersFile.NONE,
             new HostNameOwnersFile(Optional.empty(), Map.of(), Map.of()),
-            GoneServiceLedger.EMPTY,
+            FleetGoneServiceNotices.EMPTY,
             Map.of(),
-            RouteHolderLedger.UNSAVED);
+            StoredRouteHolders.UNSAVED);
 
     /** Returns the routes with this node's entry under its present name, so that they keep their age when it is renamed. */
     public Map<NodeName, NodeRouteAdvertisement> routesFor(NodeName self) {

@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
+import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
 import org.bolabaden.outrider.fleet.gone.GoneServicesFile;
 import org.bolabaden.outrider.fleet.gone.MissingServiceNotice;
 import org.bolabaden.outrider.fleet.gone.StoredRouteClaimKey;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
-import org.bolabaden.outrider.support.files.MonitoredStateWriter;
+import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -47,12 +47,12 @@ public final class ServicesExpectedAfterRestore {
             SavedRouting newest = knows(peer, self) ? peer : backup;
             List<MissingServiceNotice> names =
                     List.copyOf(namesOf(self, newest, now).values());
-            new MonitoredStateWriter(
+            new FailureReportingStateWriter(
                             events, "sites that are still missing after the restore will not be reported as" + " down")
                     .write(() -> {
                         GoneServicesFile.write(
                                 stateDirectory,
-                                new GoneServiceLedger(
+                                new FleetGoneServiceNotices(
                                         Map.of(self, names), newest.gone().forgotten()));
                         FILE.write(mark, new Mark(false));
                     });

@@ -12,17 +12,17 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.ContainerState;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
-import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
+import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
 import org.bolabaden.outrider.fleet.gone.MissingServiceNotice;
 import org.bolabaden.outrider.fleet.gone.MissingServiceReason;
 import org.bolabaden.outrider.fleet.gone.StoredRouteClaimKey;
 import org.bolabaden.outrider.fleet.holder.ApplicationCopyId;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
 import org.bolabaden.outrider.fleet.holder.ElectionCandidate;
-import org.bolabaden.outrider.fleet.holder.ElectionCandidateNote;
+import org.bolabaden.outrider.fleet.holder.CandidateContainerStatus;
 import org.bolabaden.outrider.fleet.holder.ElectionCandidates;
 import org.bolabaden.outrider.fleet.holder.RouteHolderElection;
-import org.bolabaden.outrider.fleet.holder.RouteHolderLedger;
+import org.bolabaden.outrider.fleet.holder.StoredRouteHolders;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
@@ -43,11 +43,11 @@ public record ElectionCandidateCollector(
         FleetRouteClaims claims,
         Set<NodeName> withTraefik,
         DeadAndRenamedNodes nodes,
-        GoneServiceLedger gone,
+        FleetGoneServiceNotices gone,
         Optional<ContainerStates> docker) {
 
     /** Returns the contenders for all ports, and for the hosts that have a holder or ask for one. */
-    public ElectionCandidates all(RouteHolderLedger known, boolean dockerRead, boolean traefikRead) {
+    public ElectionCandidates all(StoredRouteHolders known, boolean dockerRead, boolean traefikRead) {
         List<Claim> asking = asking().toList();
         Set<String> hosts = known.holders().keySet().stream()
                 .map(PortOrHostName::host)
@@ -95,7 +95,7 @@ public record ElectionCandidateCollector(
     }
 
     /** Returns the claim's application once for each Compose project that runs it on that node. */
-    private Stream<ApplicationId> applications(Claim claim, List<ElectionCandidateNote> notes) {
+    private Stream<ApplicationId> applications(Claim claim, List<CandidateContainerStatus> notes) {
         PortOrHostName place = claim.place();
         ApplicationId application = ApplicationId.of(claim);
         if (place.isPort()) {
@@ -105,7 +105,7 @@ public record ElectionCandidateCollector(
         List<ApplicationId> running = docker.filter(_ -> node.equals(self))
                 .map(states -> states.running(place, application))
                 .orElseGet(() -> notes.stream()
-                        .filter(note -> note.kind() == ElectionCandidateNote.Kind.RUNS
+                        .filter(note -> note.kind() == CandidateContainerStatus.Kind.RUNS
                                 && note.place().equals(place)
                                 && note.id().node().equals(node))
                         .map(note -> note.id().application())

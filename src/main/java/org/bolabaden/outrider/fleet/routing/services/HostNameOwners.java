@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
-import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
+import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
 import org.bolabaden.outrider.fleet.holder.ApplicationCopyId;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
@@ -52,7 +52,7 @@ public record HostNameOwners(
             Map<NodeName, NodeRouteAdvertisement> offers,
             FleetRouteClaims claims,
             DeadAndRenamedNodes nodes,
-            GoneServiceLedger gone,
+            FleetGoneServiceNotices gone,
             ElectionOutcome holdings,
             Instant now) {
         BiPredicate<NodeName, String> awaited = gone.waitingHosts();

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
+import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
 import org.bolabaden.outrider.fleet.gone.GoneServicesEvaluation;
@@ -30,7 +30,7 @@ import org.bolabaden.outrider.health.drain.Drains;
 /** Adds to each shared claim what the decision has made of it. Pure. */
 public final class RouteClaimOutcomes {
 
-    private final DiscoveredState state;
+    private final ConfigWithDiscoveredServices state;
     private final HostNameOwners owners;
     private final ServicesFromOutriderLabels labelled;
     private final ElectionOutcome holdings;
@@ -40,7 +40,7 @@ public final class RouteClaimOutcomes {
     private final Map<SniName, ServiceName> passed = new HashMap<>();
 
     public RouteClaimOutcomes(
-            DiscoveredState state,
+            ConfigWithDiscoveredServices state,
             HostNameOwners owners,
             ServicesFromOutriderLabels labelled,
             List<PassthroughService> names,

@@ -8,15 +8,15 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.services.UnrequestedLoadBalancingNotices;
+import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
+import org.bolabaden.outrider.fleet.discovery.services.ImplicitReplicaPoolNotices;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
 import org.bolabaden.outrider.fleet.docker.services.ContainerConflictResolver;
 import org.bolabaden.outrider.fleet.docker.services.ContainerServices;
-import org.bolabaden.outrider.fleet.docker.services.HostLabelConflicts;
+import org.bolabaden.outrider.fleet.docker.services.HostNameLabelConflicts;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.fleet.docker.services.TcpLabelConflict;
-import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
+import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
@@ -39,7 +39,7 @@ public record ServicesFromOutriderLabels(
         Configuration files,
         SavedContainersFile known,
         List<NotReached> notReached,
-        HostLabelConflicts contests,
+        HostNameLabelConflicts contests,
         Map<String, String> withoutPort,
         List<TcpLabelConflict> taken,
         Set<String> names,
@@ -61,7 +61,7 @@ public record ServicesFromOutriderLabels(
                 all.equals(files.registry()) ? files : new Configuration(files.settings(), all, files.at()),
                 known,
                 Stream.concat(contest.refused().stream(), known.atTakenPorts()).toList(),
-                HostLabelConflicts.of(contest.contested()),
+                HostNameLabelConflicts.of(contest.contested()),
                 contest.withoutPort(),
                 contest.takenPorts(known.ports()),
                 contest.names(),
@@ -76,8 +76,8 @@ public record ServicesFromOutriderLabels(
     }
 
     /** Returns these services together with the routes of Traefik's labels, to find new pools in. */
-    public UnrequestedLoadBalancingNotices.Present beside(DiscoveredState state, GoneServiceLedger gone) {
-        return UnrequestedLoadBalancingNotices.Present.of(
+    public ImplicitReplicaPoolNotices.Present beside(ConfigWithDiscoveredServices state, FleetGoneServiceNotices gone) {
+        return ImplicitReplicaPoolNotices.Present.of(
                 state.shared().routes(), (node, route) -> gone.lacks(node, route.key()), names, pools);
     }
 

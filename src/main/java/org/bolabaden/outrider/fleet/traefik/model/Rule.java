@@ -171,7 +171,7 @@ public sealed interface Rule {
      * host must be one that this rule {@linkplain #mayTake may match}.
      */
     default Rule restrictedTo(String host) {
-        return new SingleHostRuleRewriter(host).of(this);
+        return new RuleForHostNameSimplifier(host).of(this);
     }
 
     /** Returns true if the rule looks at the client's address. */

@@ -14,8 +14,8 @@ import org.bolabaden.outrider.health.probe.FailureReason;
  */
 record AddressLookup(
         Resolver resolver,
-        ProxyResolvedNameWatcher proxied,
-        DueQueue<DeadlineTask> deadlines,
+        ForbiddenBackendAddressDetector proxied,
+        DueTimePriorityQueue<CheckStepWithDeadline> deadlines,
         LongSupplier clock,
         CheckScheduler checks) {
     /** Starts the check by finding its backend's addresses. */

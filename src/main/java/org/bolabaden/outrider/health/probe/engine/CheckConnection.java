@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * One check on its own connection, from the SYN to the verdict. The {@link Prober} decides what is sent and expected.
  * Confined to the loop's thread.
  */
-final class CheckConnection extends DeadlineTask {
+final class CheckConnection extends CheckStepWithDeadline {
     /** The phase that the check's connection is in. */
     private sealed interface Stage {}
 
@@ -36,7 +36,7 @@ final class CheckConnection extends DeadlineTask {
     private record Preparing(Talking talking) implements Stage {}
 
     /** A port check has connected, and now waits to see whether the peer hangs up. */
-    private record Staying(BackendHangupDetectionPolicy watch) implements Stage {}
+    private record Staying(TcpCheckWaitForClosePolicy watch) implements Stage {}
 
     private record Ended() implements Stage {}
 
@@ -61,7 +61,7 @@ final class CheckConnection extends DeadlineTask {
     ProbeResultDetails observed = ProbeResultDetails.NOTHING;
 
     /** Set only for a plain port check, which at times waits to see whether the peer hangs up. */
-    private final @Nullable BackendHangupDetectionPolicy watch;
+    private final @Nullable TcpCheckWaitForClosePolicy watch;
 
     /** Set only for a check that goes through a node's edge. */
     private final @Nullable HandshakeDelayTracker edge;
@@ -257,7 +257,7 @@ final class CheckConnection extends DeadlineTask {
         }
     }
 
-    private void stay(BackendHangupDetectionPolicy peer) throws IOException {
+    private void stay(TcpCheckWaitForClosePolicy peer) throws IOException {
         if (peer.isDue()) {
             stage = new Staying(peer);
             long until = host.now() + connectNanos + HANGS_UP_WITHIN;
@@ -269,7 +269,7 @@ final class CheckConnection extends DeadlineTask {
         }
     }
 
-    private void hear(BackendHangupDetectionPolicy peer) throws IOException {
+    private void hear(TcpCheckWaitForClosePolicy peer) throws IOException {
         int read = channel.read(host.scratch.clear());
         if (read > 0) {
             peer.spoke();

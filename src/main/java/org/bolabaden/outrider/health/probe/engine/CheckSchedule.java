@@ -22,7 +22,7 @@ final class CheckSchedule {
     private static final long WIDEST_STEP = 1 << 24;
 
     private final Map<BackendId, ScheduledCheck> targets = new HashMap<>();
-    private final DueQueue<ScheduledCheck> due = new DueQueue<>();
+    private final DueTimePriorityQueue<ScheduledCheck> due = new DueTimePriorityQueue<>();
     private final Consumer<ScheduledCheck> abort;
     private final RandomGenerator random;
 

@@ -27,7 +27,7 @@ final class CheckScheduler {
 
     private final ThrottledCheckQueues edges = new ThrottledCheckQueues();
     private final CheckSchedule roster;
-    private final DueQueue<DeadlineTask> deadlines = new DueQueue<>();
+    private final DueTimePriorityQueue<CheckStepWithDeadline> deadlines = new DueTimePriorityQueue<>();
     private final RunningChecks running;
     private final ProbeLoop loop;
     private final AddressLookup names;
@@ -43,7 +43,7 @@ final class CheckScheduler {
             int maxConcurrent,
             ProbeLoop loop,
             Resolver resolver,
-            ProxyResolvedNameWatcher proxied,
+            ForbiddenBackendAddressDetector proxied,
             ProcessRunner commands,
             ResultDispatcher reports,
             ResourceLimitReporter limits) {
@@ -70,7 +70,7 @@ final class CheckScheduler {
         if (due != null) {
             idle = Math.min(idle, due.at() - now);
         }
-        DeadlineTask deadline = deadlines.first();
+        CheckStepWithDeadline deadline = deadlines.first();
         if (deadline != null) {
             idle = Math.min(idle, deadline.at() - now);
         }
@@ -84,7 +84,7 @@ final class CheckScheduler {
 
     /** Times out the late checks, then starts those that are due. Call it after all ready bytes were read. */
     void run(long now) {
-        for (DeadlineTask late = deadlines.poll(now); late != null; late = deadlines.poll(now)) {
+        for (CheckStepWithDeadline late = deadlines.poll(now); late != null; late = deadlines.poll(now)) {
             late.onTimeout(now);
         }
         for (int begun = 0; begun < BURST; begun++) {
@@ -272,7 +272,7 @@ final class CheckScheduler {
 
     void abort(ScheduledCheck target) {
         edges.remove(target);
-        DeadlineTask underWay = target.underWay;
+        CheckStepWithDeadline underWay = target.underWay;
         if (underWay == null) {
             running.removeWaiting(target);
             return;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Several checks that run at once and give one result: one for each address of a host name, or the parts of a composite
  * check. Each has its own connection and deadline. Confined to the loop's thread.
  */
-final class CombinedCheck extends DeadlineTask {
+final class CombinedCheck extends CheckStepWithDeadline {
     /** The longest line in which the combined result describes its members' results. */
     private static final int LONGEST_LINE = 240;
 

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.support.process.ProcessRunner;
 import org.bolabaden.outrider.support.process.ProcessRunner.Result;
 
 /** One run of a check's command, on its own thread, from its start until all its processes have ended. */
-final class CommandCheck extends DeadlineTask {
+final class CommandCheck extends CheckStepWithDeadline {
     /**
      * The most commands that run at once; the others wait. A process costs a thousand times as much as a connection.
      */

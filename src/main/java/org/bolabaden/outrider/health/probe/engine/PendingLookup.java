@@ -4,19 +4,19 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /** A check that waits for the address of its backend. */
-final class PendingLookup extends DeadlineTask {
+final class PendingLookup extends CheckStepWithDeadline {
     /** How much longer a check waits when all look-up threads are busy, which is not its backend's fault. */
     private static final long PATIENCE = Duration.ofSeconds(5).toNanos();
 
     private final Resolver.Lookup lookup;
-    private final DueQueue<DeadlineTask> deadlines;
+    private final DueTimePriorityQueue<CheckStepWithDeadline> deadlines;
     private final Consumer<ScheduledCheck> timedOut;
     private final long since;
 
     PendingLookup(
             ScheduledCheck target,
             Resolver.Lookup lookup,
-            DueQueue<DeadlineTask> deadlines,
+            DueTimePriorityQueue<CheckStepWithDeadline> deadlines,
             Consumer<ScheduledCheck> timedOut,
             long now) {
         super(target);

@@ -74,10 +74,10 @@ public final class ProbeEngine implements Stage {
      * @throws UncheckedIOException when the system has no descriptor left for a selector
      */
     public static ProbeEngine start(ProbeSettings settings, ProbeListener listener, EventSink events) {
-        return start(settings, listener, events, NameService.ofTheMachine());
+        return start(settings, listener, events, BlockingHostNameResolver.ofTheMachine());
     }
 
-    static ProbeEngine start(ProbeSettings settings, ProbeListener listener, EventSink events, NameService names) {
+    static ProbeEngine start(ProbeSettings settings, ProbeListener listener, EventSink events, BlockingHostNameResolver names) {
         try {
             ProbeEngine engine = new ProbeEngine(settings, listener, events, ProbeThreadPools.start(names));
             engine.thread.start();

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
 import org.bolabaden.outrider.health.probe.socket.CheckSockets;
@@ -44,7 +44,7 @@ final class ProbeLoop implements Runnable {
     private final Executor workers;
     private final Resolver resolver;
 
-    private final ProxyResolvedNameWatcher proxied;
+    private final ForbiddenBackendAddressDetector proxied;
 
     private final ProbeCounters counters;
     private final ProblemLogThrottle bugs;
@@ -65,10 +65,10 @@ final class ProbeLoop implements Runnable {
         this.workers = workers.tls();
         this.tls = new TlsContexts(settings.tls());
         FileDescriptorShortage shortage = new FileDescriptorShortage();
-        NameService names = workers.names();
-        AllowedAddressPolicy rule = settings.addresses();
+        BlockingHostNameResolver names = workers.names();
+        OutboundAddressPolicy rule = settings.addresses();
         this.resolver = resolver(workers, name -> rule.require(name, names.resolve(name)), shortage, this::moved);
-        this.proxied = new ProxyResolvedNameWatcher(
+        this.proxied = new ForbiddenBackendAddressDetector(
                 resolver(
                         workers,
                         name -> rule.requireForProxies(names.resolve(name)),
@@ -91,7 +91,7 @@ final class ProbeLoop implements Runnable {
     }
 
     private Resolver resolver(
-            ProbeThreadPools workers, NameService names, FileDescriptorShortage shortage, Resolver.Moves moves) {
+            ProbeThreadPools workers, BlockingHostNameResolver names, FileDescriptorShortage shortage, Resolver.Moves moves) {
         return new Resolver(names, shortage, workers.lookups(), workers.patient(), this::post, System::nanoTime, moves);
     }
 

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.process.ProcessRunner;
  * @param commands run the commands of {@code exec} checks, each on its own thread
  */
 record ProbeThreadPools(
-        NameService names,
+        BlockingHostNameResolver names,
         ExecutorService lookups,
         ExecutorService patient,
         ExecutorService tls,
@@ -32,7 +32,7 @@ record ProbeThreadPools(
     // probe loop does the work itself, slowly.
     private static final int QUEUED = 65_536;
 
-    static ProbeThreadPools start(NameService names) {
+    static ProbeThreadPools start(BlockingHostNameResolver names) {
         return new ProbeThreadPools(
                 names,
                 pool("probe-resolver", LOOKUPS),

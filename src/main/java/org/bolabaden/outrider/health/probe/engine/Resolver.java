@@ -14,7 +14,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +63,7 @@ final class Resolver {
     /** Names that do not exist any more, whose addresses are still used. */
     private final Map<String, Name> denied = new HashMap<>();
 
-    private final NameService service;
+    private final BlockingHostNameResolver service;
     private final FileDescriptorShortage shortage;
     private final Executor workers;
     private final Executor patient;
@@ -83,7 +83,7 @@ final class Resolver {
      * @param moves is told, on the loop, of names that have lost an address
      */
     Resolver(
-            NameService service,
+            BlockingHostNameResolver service,
             FileDescriptorShortage shortage,
             Executor workers,
             Executor patient,
@@ -314,7 +314,7 @@ final class Resolver {
     }
 
     private static String word(Exception failure) {
-        if (AllowedAddressPolicy.LOOPBACK.equals(failure.getMessage())) {
+        if (OutboundAddressPolicy.LOOPBACK.equals(failure.getMessage())) {
             return FailureReason.LOOPBACK;
         }
         return HostResolver.isDenied(failure) ? NOT_FOUND : "failed";

@@ -21,7 +21,7 @@ final class RunningChecks {
     private final Optional<String> fewDescriptors;
 
     private final ProbeLoop loop;
-    private final DueQueue<DeadlineTask> deadlines;
+    private final DueTimePriorityQueue<CheckStepWithDeadline> deadlines;
     private final ProcessRunner commands;
     private final ResultDispatcher reports;
     private final ResourceLimitReporter limits;
@@ -30,7 +30,7 @@ final class RunningChecks {
     RunningChecks(
             int maxConcurrent,
             ProbeLoop loop,
-            DueQueue<DeadlineTask> deadlines,
+            DueTimePriorityQueue<CheckStepWithDeadline> deadlines,
             ProcessRunner commands,
             ResultDispatcher reports,
             ResourceLimitReporter limits,
@@ -199,7 +199,7 @@ final class RunningChecks {
                 "health checks are delayed, because Outrider cannot open a" + " socket: " + e.getMessage(), now);
     }
 
-    private void begun(DeadlineTask underWay, long opened) {
+    private void begun(CheckStepWithDeadline underWay, long opened) {
         ScheduledCheck target = underWay.target;
         target.underWay = underWay;
         target.startedAt = Instant.now();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Confined to the loop's thread.
  */
-final class ScheduledCheck extends DueQueue.Entry {
+final class ScheduledCheck extends DueTimePriorityQueue.Entry {
     // Bounds the addresses for which a port check remembers whether the server hangs up after accepting. Beyond it, all
     // are forgotten and tested anew.
     private static final int MAX_ADDRESSES = 32;
@@ -43,7 +43,7 @@ final class ScheduledCheck extends DueQueue.Entry {
     final @Nullable CombinedCheck partOf;
     /** The lookup, connection or command that the running check waits for. */
     @Nullable
-    DeadlineTask underWay;
+    CheckStepWithDeadline underWay;
 
     /** The queue of the edge for whose budget the check waits, or in which it holds a place. */
     @Nullable
@@ -69,10 +69,10 @@ final class ScheduledCheck extends DueQueue.Entry {
      * For each address of a port check, the record of whether the server hangs up right after accepting. The outermost
      * check keeps it, since its member checks are recreated for each run.
      */
-    private @Nullable Map<InetSocketAddress, BackendHangupDetectionPolicy> hangUps;
+    private @Nullable Map<InetSocketAddress, TcpCheckWaitForClosePolicy> hangUps;
 
     /** The same record for a check of one IP address, which needs no map. */
-    private @Nullable BackendHangupDetectionPolicy hangUpsAtLiteral;
+    private @Nullable TcpCheckWaitForClosePolicy hangUpsAtLiteral;
 
     ScheduledCheck(PreparedCheck plan, boolean regular) {
         this(plan, regular, null, null, plan.literal);
@@ -122,20 +122,20 @@ final class ScheduledCheck extends DueQueue.Entry {
     }
 
     /** Returns the record of whether the peer at that address hangs up after accepting. */
-    BackendHangupDetectionPolicy hangUpsAt(InetSocketAddress peer) {
+    TcpCheckWaitForClosePolicy hangUpsAt(InetSocketAddress peer) {
         if (partOf == null && plan.literal.isPresent()) {
             if (hangUpsAtLiteral == null) {
-                hangUpsAtLiteral = new BackendHangupDetectionPolicy();
+                hangUpsAtLiteral = new TcpCheckWaitForClosePolicy();
             }
             return hangUpsAtLiteral;
         }
         ScheduledCheck whole = whole();
-        Map<InetSocketAddress, BackendHangupDetectionPolicy> known = whole.hangUps;
+        Map<InetSocketAddress, TcpCheckWaitForClosePolicy> known = whole.hangUps;
         if (known == null || known.size() > MAX_ADDRESSES) {
             known = new HashMap<>(2);
             whole.hangUps = known;
         }
-        return known.computeIfAbsent(peer, any -> new BackendHangupDetectionPolicy());
+        return known.computeIfAbsent(peer, any -> new TcpCheckWaitForClosePolicy());
     }
 
     /** Where to connect to; empty: not resolved yet. */

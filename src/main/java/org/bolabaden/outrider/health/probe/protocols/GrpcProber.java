@@ -92,7 +92,7 @@ public final class GrpcProber implements Http2Prober.Answer {
     }
 
     private NextProberAction begin(Http2Headers headers) {
-        status = Http2Status.of(headers);
+        status = Http2StatusCodeParser.of(headers);
         if (status == 0) {
             return new NextProberAction.Failed(Kind.PROTOCOL);
         }

@@ -105,7 +105,7 @@ public record Http1ToHttp2Adapter(Prober.Source http1, String scheme) implements
         public NextProberAction headers(Http2Headers headers, boolean last) {
             NextProberAction step = NextProberAction.LISTEN;
             if (headers.status() != null) {
-                step = Http2Status.of(headers) == 0
+                step = Http2StatusCodeParser.of(headers) == 0
                         ? new NextProberAction.Failed(FailureReason.Kind.PROTOCOL)
                         : http1.received(ByteBuffer.wrap(head(headers)));
             } else if (!last) {

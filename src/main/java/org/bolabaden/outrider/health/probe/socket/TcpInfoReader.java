@@ -58,7 +58,7 @@ public final class TcpInfoReader {
     private final SystemCalls calls;
     private final BiPredicate<Integer, InetSocketAddress> wanted;
     private final Set<Long> leftOut;
-    private final List<TcpActivity> found = new ArrayList<>();
+    private final List<TcpConnectionIdleTimes> found = new ArrayList<>();
 
     private TcpInfoReader(SystemCalls calls, BiPredicate<Integer, InetSocketAddress> wanted, Set<Long> leftOut) {
         this.leftOut = leftOut;
@@ -71,16 +71,16 @@ public final class TcpInfoReader {
      *
      * @throws IOException if the kernel does not tell, or this program makes no system calls on this processor
      */
-    static List<TcpActivity> to(Set<InetSocketAddress> servers, Set<Long> leftOut) throws IOException {
+    static List<TcpConnectionIdleTimes> to(Set<InetSocketAddress> servers, Set<Long> leftOut) throws IOException {
         return matching((_, remote) -> servers.contains(remote), leftOut);
     }
 
     /** Returns the connections that were accepted at these ports. Their {@code server} is the remote end. */
-    public static List<TcpActivity> acceptedAt(Set<Integer> ports) throws IOException {
+    public static List<TcpConnectionIdleTimes> acceptedAt(Set<Integer> ports) throws IOException {
         return matching((localPort, _) -> ports.contains(localPort), Set.of());
     }
 
-    private static List<TcpActivity> matching(BiPredicate<Integer, InetSocketAddress> wanted, Set<Long> leftOut)
+    private static List<TcpConnectionIdleTimes> matching(BiPredicate<Integer, InetSocketAddress> wanted, Set<Long> leftOut)
             throws IOException {
         SystemCalls calls = SystemCalls.ofThisMachine()
                 .orElseThrow(() -> new IOException("TCP connection statistics are available only on x86-64 Linux"));
@@ -92,7 +92,7 @@ public final class TcpInfoReader {
     }
 
     /** Returns the connections of all other processes to these servers, and so none of Outrider's own checks. */
-    public static List<TcpActivity> ofOthersTo(Set<InetSocketAddress> servers) throws IOException {
+    public static List<TcpConnectionIdleTimes> ofOthersTo(Set<InetSocketAddress> servers) throws IOException {
         if (servers.isEmpty()) {
             return List.of();
         }
@@ -113,7 +113,7 @@ public final class TcpInfoReader {
         }
     }
 
-    private List<TcpActivity> read() throws IOException {
+    private List<TcpConnectionIdleTimes> read() throws IOException {
         int socket = Errno.checked(calls.call(
                 SYS_SOCKET, AF_NETLINK, SOCK_DGRAM | EpollSockets.NONBLOCK_CLOEXEC, NETLINK_SOCK_DIAG, 0, 0));
         try {
@@ -187,8 +187,8 @@ public final class TcpInfoReader {
                 socket.duplicate().order(ByteOrder.BIG_ENDIAN).getShort(at));
     }
 
-    private static TcpActivity activity(InetSocketAddress server, ByteBuffer socket, int info) {
-        return new TcpActivity(
+    private static TcpConnectionIdleTimes activity(InetSocketAddress server, ByteBuffer socket, int info) {
+        return new TcpConnectionIdleTimes(
                 server,
                 socket.getInt(info + DATA_SEGMENTS_OUT) == 0
                         ? Optional.empty()

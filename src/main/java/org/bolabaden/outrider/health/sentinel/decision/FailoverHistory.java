@@ -51,7 +51,7 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
                 .isPresent();
     }
 
-    FailoverHistory after(SentinelUpdate signal, TrackedMaster followed, LastPrimaryDecision primary) {
+    FailoverHistory after(SentinelUpdate signal, PrimaryTrackingConfig followed, LastPrimaryDecision primary) {
         return switch (signal) {
             case SentinelUpdate.Heard heard ->
                 heard.event() instanceof SentinelEvent.OfMaster event
@@ -68,7 +68,7 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
     private FailoverHistory heard(
             SentinelUpdate.Heard heard,
             SentinelEvent.OfMaster event,
-            TrackedMaster followed,
+            PrimaryTrackingConfig followed,
             LastPrimaryDecision primary) {
         String by = heard.sentinel().toString();
         Instant at = heard.at();
@@ -115,7 +115,7 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
                 || one.steps().getLast().at().plus(FailoverInput.OUTLIER).isBefore(now);
     }
 
-    FailoverHistory ruled(FailoverDecision decision, LastPrimaryDecision before, TrackedMaster followed, Instant now) {
+    FailoverHistory ruled(FailoverDecision decision, LastPrimaryDecision before, PrimaryTrackingConfig followed, Instant now) {
         return switch (decision) {
             case FailoverDecision.Offer offer ->
                 begun(now, followed, before, offer.primary())
@@ -138,18 +138,18 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
      * Starts a new failover if the current one has already offered another server: two failovers followed each other at
      * once.
      */
-    private FailoverHistory begun(Instant now, TrackedMaster followed, LastPrimaryDecision primary, Endpoint to) {
+    private FailoverHistory begun(Instant now, PrimaryTrackingConfig followed, LastPrimaryDecision primary, Endpoint to) {
         boolean another = current.filter(one -> one.at(Kind.OFFERED).isPresent()
                         && one.to().filter(to::equals).isEmpty())
                 .isPresent();
         return another ? beginning(followed, primary) : begun(now, followed, primary);
     }
 
-    private FailoverHistory begun(Instant now, TrackedMaster followed, LastPrimaryDecision primary) {
+    private FailoverHistory begun(Instant now, PrimaryTrackingConfig followed, LastPrimaryDecision primary) {
         return current.isPresent() && !over(current.get(), now) ? this : beginning(followed, primary);
     }
 
-    private FailoverHistory beginning(TrackedMaster followed, LastPrimaryDecision primary) {
+    private FailoverHistory beginning(PrimaryTrackingConfig followed, LastPrimaryDecision primary) {
         return new FailoverHistory(
                 recent(),
                 Optional.of(new Failover(

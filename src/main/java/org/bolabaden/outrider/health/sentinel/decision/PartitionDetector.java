@@ -27,7 +27,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param healthy whether the Sentinels answered when a replica last acknowledged, and have been calm since
  * @param cut empty: the primary is not cut off
  */
-record PartitionDetector(ReplicaAcks acks, LastQuorumContact sentinels, boolean healthy, Optional<Cut> cut) {
+record PartitionDetector(ReplicaAckDelayTracker acks, LastQuorumContact sentinels, boolean healthy, Optional<Cut> cut) {
     // The time that the Sentinels have to answer; longer than a round trip within a continent. With 300 ms, a cut still
     // lost at least half as many writes as without Outrider.
     private static final Duration ANSWER = Duration.ofMillis(150);
@@ -44,7 +44,7 @@ record PartitionDetector(ReplicaAcks acks, LastQuorumContact sentinels, boolean 
     record Cut(Instant since, long written) {}
 
     static PartitionDetector begin(Instant now) {
-        return new PartitionDetector(ReplicaAcks.NONE, LastQuorumContact.at(now), false, Optional.empty());
+        return new PartitionDetector(ReplicaAckDelayTracker.NONE, LastQuorumContact.at(now), false, Optional.empty());
     }
 
     /**
@@ -53,7 +53,7 @@ record PartitionDetector(ReplicaAcks acks, LastQuorumContact sentinels, boolean 
      */
     PartitionDetector resumed(Instant now) {
         return new PartitionDetector(
-                ReplicaAcks.NONE, LastQuorumContact.at(now), false, cut.map(old -> new Cut(now, old.written())));
+                ReplicaAckDelayTracker.NONE, LastQuorumContact.at(now), false, cut.map(old -> new Cut(now, old.written())));
     }
 
     /**
@@ -83,7 +83,7 @@ record PartitionDetector(ReplicaAcks acks, LastQuorumContact sentinels, boolean 
 
     /** Forgets the acknowledgements, which answers that are a second apart cannot time. */
     PartitionDetector withoutAcks() {
-        return new PartitionDetector(ReplicaAcks.NONE, sentinels, healthy, cut);
+        return new PartitionDetector(ReplicaAckDelayTracker.NONE, sentinels, healthy, cut);
     }
 
     PartitionDetector after(SentinelUpdate signal, FailoverInput input) {
@@ -99,7 +99,7 @@ record PartitionDetector(ReplicaAcks acks, LastQuorumContact sentinels, boolean 
     }
 
     private PartitionDetector after(RedisRole.Offsets offsets, Instant asked) {
-        ReplicaAcks next = acks.after(offsets, asked);
+        ReplicaAckDelayTracker next = acks.after(offsets, asked);
         boolean silent = !asked.isBefore(sentinels.last().plus(PATIENT));
         boolean stillHealthy = next.acknowledged() > acks.acknowledged() ? !silent : healthy;
         if (cut.isPresent()) {

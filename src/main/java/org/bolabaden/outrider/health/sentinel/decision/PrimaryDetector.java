@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Finds a service's primary through Sentinels, by {@code ROLE}, or from the registry. Immutable and pure. */
-public sealed interface PrimaryDetector permits SentinelPrimaryDetector, RolePrimaryDetector, StaticPrimaryDetector {
+public sealed interface PrimaryDetector permits SentinelPrimaryDetector, RoleCommandPrimaryDetector, StaticPrimaryDetector {
     /** Returns the detector's state after one more signal. */
     default PrimaryDetector next(SentinelUpdate signal) {
         return this;
@@ -47,7 +47,7 @@ public sealed interface PrimaryDetector permits SentinelPrimaryDetector, RolePri
     }
 
     /** Returns the service that is tracked, with its listed backends. */
-    TrackedMaster followed();
+    PrimaryTrackingConfig followed();
 
     /** Returns a copy that knows which backends HAProxy has ready. They matter only until the first decision. */
     default PrimaryDetector adopting(Set<BackendId> ready) {

@@ -38,7 +38,7 @@ public record SavedPrimary(ServiceName service, String source, LastPrimaryDecisi
         return switch (detector) {
             case SentinelPrimaryDetector tracker ->
                 bySentinels(tracker.followed().master());
-            case RolePrimaryDetector _ -> BY_ROLE;
+            case RoleCommandPrimaryDetector _ -> BY_ROLE;
             case StaticPrimaryDetector _ -> "by hand";
         };
     }

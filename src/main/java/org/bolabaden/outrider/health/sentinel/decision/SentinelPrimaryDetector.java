@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param timeline the history of failovers
  */
 public record SentinelPrimaryDetector(
-        TrackedMaster followed,
+        PrimaryTrackingConfig followed,
         LastPrimaryDecision standing,
         SentinelReports reports,
         FailoverDecision ruling,
@@ -44,7 +44,7 @@ public record SentinelPrimaryDetector(
      * @param standing the decision from before a restart, or {@link LastPrimaryDecision#NONE}
      */
     public static SentinelPrimaryDetector begin(
-            TrackedMaster followed, LastPrimaryDecision standing, FailoverHistory timeline, Instant now) {
+            PrimaryTrackingConfig followed, LastPrimaryDecision standing, FailoverHistory timeline, Instant now) {
         return new SentinelPrimaryDetector(
                 followed,
                 standing,
@@ -67,7 +67,7 @@ public record SentinelPrimaryDetector(
      * Returns the tracker for a changed registry. Decisions and reports are kept unless the master's name changed; in
      * that case the offered backend goes on serving until a primary of the new master is proven.
      */
-    public SentinelPrimaryDetector following(TrackedMaster other) {
+    public SentinelPrimaryDetector following(PrimaryTrackingConfig other) {
         if (!other.master().equals(followed.master())) {
             return begin(other, LastPrimaryDecision.NONE, timeline, reports.at())
                     .adopting(ready());

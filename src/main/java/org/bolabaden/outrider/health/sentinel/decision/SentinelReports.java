@@ -27,7 +27,7 @@ public record SentinelReports(
         places = Map.copyOf(places);
     }
 
-    static SentinelReports none(TrackedMaster followed, Instant now) {
+    static SentinelReports none(PrimaryTrackingConfig followed, Instant now) {
         return new SentinelReports(
                 Map.of(),
                 Map.of(),
@@ -36,7 +36,7 @@ public record SentinelReports(
     }
 
     /** Returns a copy with the quorum recomputed. */
-    SentinelReports counted(TrackedMaster followed) {
+    SentinelReports counted(PrimaryTrackingConfig followed) {
         return new SentinelReports(
                 sentinels, places, roles, SentinelQuorum.of(followed.sentinels(), sentinels, places, roster));
     }
@@ -47,7 +47,7 @@ public record SentinelReports(
     }
 
     /** Returns the reports after one more signal. */
-    SentinelReports after(SentinelUpdate signal, TrackedMaster followed) {
+    SentinelReports after(SentinelUpdate signal, PrimaryTrackingConfig followed) {
         SentinelReports inTime = shifted(roles.step(signal), roles.after(signal));
         return switch (signal) {
             case SentinelUpdate.Viewed seen -> inTime.viewed(seen, followed);
@@ -73,7 +73,7 @@ public record SentinelReports(
         return new SentinelReports(next, places, roles, roster);
     }
 
-    private SentinelReports viewed(SentinelUpdate.Viewed seen, TrackedMaster followed) {
+    private SentinelReports viewed(SentinelUpdate.Viewed seen, PrimaryTrackingConfig followed) {
         SentinelReports met = followed.sentinels().contains(seen.address()) ? meeting(seen, followed) : this;
         Optional<Sentinel> known = known(seen.sentinel());
         if (known.isEmpty()) {
@@ -91,11 +91,11 @@ public record SentinelReports(
         return better ? met.first(seen, followed) : met;
     }
 
-    private SentinelReports first(SentinelUpdate.Viewed seen, TrackedMaster followed) {
+    private SentinelReports first(SentinelUpdate.Viewed seen, PrimaryTrackingConfig followed) {
         return with(seen.sentinel(), Optional.of(Sentinel.first(seen))).counted(followed);
     }
 
-    private SentinelReports meeting(SentinelUpdate.Viewed seen, TrackedMaster followed) {
+    private SentinelReports meeting(SentinelUpdate.Viewed seen, PrimaryTrackingConfig followed) {
         if (seen.sentinel().equals(places.get(seen.address()))) {
             return this;
         }
@@ -119,7 +119,7 @@ public record SentinelReports(
                 .orElse(this);
     }
 
-    private SentinelReports lost(SentinelUpdate.Lost lost, TrackedMaster followed) {
+    private SentinelReports lost(SentinelUpdate.Lost lost, PrimaryTrackingConfig followed) {
         return known(lost.sentinel(), lost.address()).isPresent()
                 ? with(lost.sentinel(), Optional.empty()).counted(followed)
                 : this;

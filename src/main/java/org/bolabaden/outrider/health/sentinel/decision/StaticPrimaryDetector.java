@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
  *
  * @param since when this process first saw that backend named
  */
-public record StaticPrimaryDetector(TrackedMaster followed, BackendId backend, Instant since)
+public record StaticPrimaryDetector(PrimaryTrackingConfig followed, BackendId backend, Instant since)
         implements PrimaryDetector {
     @Override
     public Primary primary() {

@@ -32,7 +32,7 @@ public record AttachedReplicas(
         long refused = matches(info, "errorstat_", REFUSALS)
                 .mapToLong(line -> Long.parseLong(line.group(1)))
                 .sum();
-        long copies = ServerInfo.field(info, "sync_full")
+        long copies = RedisInfoReply.field(info, "sync_full")
                 .filter(ReplyParser::isNumber)
                 .map(Long::parseLong)
                 .orElse(0L);
@@ -51,7 +51,7 @@ public record AttachedReplicas(
     }
 
     private static Stream<Matcher> matches(String info, String start, Pattern line) {
-        return ServerInfo.lines(info, start).stream().map(line::matcher).filter(Matcher::matches);
+        return RedisInfoReply.lines(info, start).stream().map(line::matcher).filter(Matcher::matches);
     }
 
     AttachedReplicas after(AttachedReplicas before) {

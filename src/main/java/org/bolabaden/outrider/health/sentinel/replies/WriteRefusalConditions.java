@@ -14,7 +14,7 @@ public record WriteRefusalConditions(Optional<Long> goodReplicas, boolean full) 
     public static WriteRefusalConditions parse(String info) {
         long max = number(info, "maxmemory").orElse(0L);
         boolean full = max > 0
-                && ServerInfo.field(info, "maxmemory_policy").equals(Optional.of("noeviction"))
+                && RedisInfoReply.field(info, "maxmemory_policy").equals(Optional.of("noeviction"))
                 && number(info, "used_memory").orElse(0L)
                                 - number(info, "mem_not_counted_for_evict").orElse(0L)
                         > max;
@@ -22,6 +22,6 @@ public record WriteRefusalConditions(Optional<Long> goodReplicas, boolean full) 
     }
 
     private static Optional<Long> number(String info, String field) {
-        return ServerInfo.field(info, field).filter(ReplyParser::isNumber).map(Long::parseLong);
+        return RedisInfoReply.field(info, field).filter(ReplyParser::isNumber).map(Long::parseLong);
     }
 }

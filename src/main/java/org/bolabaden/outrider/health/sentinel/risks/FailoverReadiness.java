@@ -10,9 +10,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryDetector;
-import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryTrackingConfig;
 import org.bolabaden.outrider.health.sentinel.replies.AttachedReplicas;
-import org.bolabaden.outrider.health.sentinel.replies.PrimaryServerInfo;
+import org.bolabaden.outrider.health.sentinel.replies.PrimarySettingsAndState;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
@@ -31,14 +31,14 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param facts what the primary has said of itself
  */
 public record FailoverReadiness(
-        TrackedMaster followed,
+        PrimaryTrackingConfig followed,
         Optional<Endpoint> primary,
         List<RedisConnectionStatus> sentinels,
         Map<Endpoint, SentinelFailoverReadiness> said,
         List<RedisConnectionStatus> servers,
         Map<Endpoint, RedisRole> roles,
         Set<Endpoint> unpromotable,
-        PrimaryServerInfo facts) {
+        PrimarySettingsAndState facts) {
 
     public static FailoverReadiness of(SentinelPrimaryDetector tracker, SentinelConnector connector) {
         ServiceName service = tracker.followed().service();
@@ -59,7 +59,7 @@ public record FailoverReadiness(
                 servers,
                 roles,
                 connector.unpromotable(),
-                primary.map(connector.facts()::get).orElse(PrimaryServerInfo.NONE));
+                primary.map(connector.facts()::get).orElse(PrimarySettingsAndState.NONE));
     }
 
     /** What keeps the Sentinels from a failover can keep a new node from its first offer too. */

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.health.sentinel.replies.AttachedReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
-import org.bolabaden.outrider.health.sentinel.replies.SentinelReplicaView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelReplicaReply;
 import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.redis.ConnectionError;
@@ -68,16 +68,16 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
                 .afterSentinelsRound();
     }
 
-    private List<Endpoint> sentinelsThatSee(Endpoint replica, SentinelReplicaView.Flaw flaw) {
+    private List<Endpoint> sentinelsThatSee(Endpoint replica, SentinelReplicaReply.Flaw flaw) {
         // A Sentinel that does not see the primary either is a risk of its own.
         return known.sentinelsThat(said -> !said.callsPrimaryDown()
-                && said.watched().contains(new SentinelReplicaView(replica, Optional.of(flaw))));
+                && said.watched().contains(new SentinelReplicaReply(replica, Optional.of(flaw))));
     }
 
     /** A Redis that hangs still passes a check of its port. One that only this node misses is no risk. */
     private Optional<FailoverRisk> silent(RedisConnectionStatus server) {
         Endpoint at = server.address();
-        List<Endpoint> by = sentinelsThatSee(at, SentinelReplicaView.Flaw.DOWN);
+        List<Endpoint> by = sentinelsThatSee(at, SentinelReplicaReply.Flaw.DOWN);
         if (by.isEmpty()
                 && known.attached()
                         .filter(all ->
@@ -99,7 +99,7 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
     }
 
     private Optional<FailoverRisk> passedOver(Endpoint replica) {
-        List<Endpoint> down = sentinelsThatSee(replica, SentinelReplicaView.Flaw.DOWN);
+        List<Endpoint> down = sentinelsThatSee(replica, SentinelReplicaReply.Flaw.DOWN);
         if (!down.isEmpty()) {
             return Optional.of(
                     new FailoverRisk(
@@ -110,7 +110,7 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
                                     + down.getFirst().host()
                                     + ", with the Sentinels' credentials. Look for a firewall, a wrong password or a full disk."));
         }
-        return sentinelsThatSee(replica, SentinelReplicaView.Flaw.NO_INFO).stream()
+        return sentinelsThatSee(replica, SentinelReplicaReply.Flaw.NO_INFO).stream()
                 .findFirst()
                 .map(by -> new FailoverRisk(
                                 "info " + replica,

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
-import org.bolabaden.outrider.health.sentinel.replies.SentinelReplicaView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelReplicaReply;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelFailoverReadiness;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -172,7 +172,7 @@ record StalledFailoverDiagnosis(FailoverReadiness known) {
             return Optional.empty();
         }
         String next = said.watched().stream()
-                .filter(one -> one.has(SentinelReplicaView.Flaw.NO_PRIORITY))
+                .filter(one -> one.has(SentinelReplicaReply.Flaw.NO_PRIORITY))
                 .findFirst()
                 .map(one -> "Send 'CONFIG SET replica-priority 100' to " + one.address() + ".")
                 .orElse("Start the primary, or follow docs/troubleshooting.md#no-good-replica.");
@@ -181,7 +181,7 @@ record StalledFailoverDiagnosis(FailoverReadiness known) {
                 "the Sentinel at " + leader + " says that "
                         + said.watched().stream()
                                 .limit(MAX_NAMED)
-                                .map(SentinelReplicaView::sentence)
+                                .map(SentinelReplicaReply::sentence)
                                 .collect(Collectors.joining(", and ")),
                 next));
     }

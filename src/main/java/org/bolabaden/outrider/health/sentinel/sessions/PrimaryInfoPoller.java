@@ -5,16 +5,16 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.health.sentinel.replies.AttachedReplicas;
-import org.bolabaden.outrider.health.sentinel.replies.PrimaryServerInfo;
+import org.bolabaden.outrider.health.sentinel.replies.PrimarySettingsAndState;
 import org.bolabaden.outrider.health.sentinel.replies.ReplyParser;
-import org.bolabaden.outrider.health.sentinel.replies.ServerInfo;
+import org.bolabaden.outrider.health.sentinel.replies.RedisInfoReply;
 import org.bolabaden.outrider.health.sentinel.replies.WriteRefusalConditions;
 import org.bolabaden.outrider.support.redis.RedisConnection;
 import org.bolabaden.outrider.support.redis.Reply;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Asks an offered primary for its {@link PrimaryServerInfo} on one connection: at once, and then at intervals. A restart
+ * Asks an offered primary for its {@link PrimarySettingsAndState} on one connection: at once, and then at intervals. A restart
  * ends the connection, so the first answers of the next one show it. To be used on its event loop alone.
  */
 final class PrimaryInfoPoller {
@@ -24,11 +24,11 @@ final class PrimaryInfoPoller {
     private static final Duration INFO_EVERY = Duration.ofMillis(1_900);
 
     private final RedisConnection link;
-    private final Consumer<UnaryOperator<PrimaryServerInfo>> listener;
+    private final Consumer<UnaryOperator<PrimarySettingsAndState>> listener;
     private Deadline settingsDue = Deadline.now();
     private Deadline infoDue = settingsDue;
 
-    PrimaryInfoPoller(RedisConnection link, Consumer<UnaryOperator<PrimaryServerInfo>> listener) {
+    PrimaryInfoPoller(RedisConnection link, Consumer<UnaryOperator<PrimarySettingsAndState>> listener) {
         this.link = link;
         this.listener = listener;
     }
@@ -42,7 +42,7 @@ final class PrimaryInfoPoller {
         if (infoDue.hasPassed()) {
             infoDue = Deadline.after(INFO_EVERY);
             link.ask(ANSWER, "INFO")
-                    .onSuccess(answer -> ServerInfo.parse(answer.text())
+                    .onSuccess(answer -> RedisInfoReply.parse(answer.text())
                             .ifPresent(info -> listener.accept(facts -> facts.withInfo(info)
                                     .withReplicas(AttachedReplicas.parse(answer.text()))
                                     .withLimits(WriteRefusalConditions.parse(answer.text())))))

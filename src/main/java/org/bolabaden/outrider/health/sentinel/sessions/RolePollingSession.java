@@ -6,7 +6,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
-import org.bolabaden.outrider.health.sentinel.replies.ReplicaInfo;
+import org.bolabaden.outrider.health.sentinel.replies.ReplicaInfoReply;
 import org.bolabaden.outrider.health.sentinel.replies.ReplyParser;
 import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.bolabaden.outrider.support.redis.ConnectionError;
@@ -151,8 +151,8 @@ final class RolePollingSession {
                 return;
             }
             infoDue = Deadline.after(done.succeeded() ? INFO_EVERY : INFO_AFTER_REFUSAL);
-            Optional<ReplicaInfo> info =
-                    done.succeeded() ? ReplicaInfo.parse(done.result().text()) : Optional.empty();
+            Optional<ReplicaInfoReply> info =
+                    done.succeeded() ? ReplicaInfoReply.parse(done.result().text()) : Optional.empty();
             info.ifPresent(said -> listener.promotable(this, said.promotable()));
             info.ifPresentOrElse(said -> heard(Optional.of(said.role()), asked), this::ask);
         });
@@ -188,7 +188,7 @@ final class RolePollingSession {
     /**
      * Returns the pause between two questions to a closely watched primary. Each answer takes a moment, so the questions drift until
      * they meet the other timers, and then stay with them. With a single replica they go on drifting: it acknowledges a little less
-     * than once a second, and {@code ReplicaAcks} expects that within five questions.
+     * than once a second, and {@code ReplicaAckDelayTracker} expects that within five questions.
      */
     static Duration closePause(int replicas, Duration untilShared) {
         return replicas > 1 && untilShared.compareTo(IN_STEP) >= 0 ? untilShared : OFFERED;

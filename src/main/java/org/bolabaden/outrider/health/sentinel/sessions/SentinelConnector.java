@@ -20,12 +20,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdateMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
-import org.bolabaden.outrider.health.sentinel.replies.PrimaryServerInfo;
+import org.bolabaden.outrider.health.sentinel.replies.PrimarySettingsAndState;
 import org.bolabaden.outrider.support.internals.VertxLoops;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
@@ -82,7 +82,7 @@ public class SentinelConnector implements InboundConnector {
      * @param addresses which addresses of a host name may be connected to
      * @param events is told of Sentinels that are lost and found
      */
-    public void start(AllowedAddressPolicy addresses, EventSink events) {
+    public void start(OutboundAddressPolicy addresses, EventSink events) {
         InstantSource clock = InstantSource.system();
         HostResolver names = new HostResolver(
                 nameWorkers,
@@ -166,7 +166,7 @@ public class SentinelConnector implements InboundConnector {
     }
 
     /** What the offered primaries have said about themselves, by address. */
-    public Map<Endpoint, PrimaryServerInfo> facts() {
+    public Map<Endpoint, PrimarySettingsAndState> facts() {
         return Optional.ofNullable(sessions).map(all -> all.roles().facts()).orElse(Map.of());
     }
 

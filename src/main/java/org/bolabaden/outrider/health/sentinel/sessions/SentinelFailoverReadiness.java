@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryTrackingConfig;
 import org.bolabaden.outrider.health.sentinel.replies.ReplyParser;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
-import org.bolabaden.outrider.health.sentinel.replies.SentinelReplicaView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelReplicaReply;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 
@@ -28,7 +28,7 @@ public record SentinelFailoverReadiness(
         int quorum,
         int replicas,
         Optional<List<Peer>> peers,
-        List<SentinelReplicaView> watched,
+        List<SentinelReplicaReply> watched,
         Timers timers) {
 
     // A Sentinel pings the primary every second.
@@ -69,8 +69,8 @@ public record SentinelFailoverReadiness(
                 count(master, "num-slaves"),
                 others.map(SentinelFailoverReadiness::peers),
                 replicas.stream()
-                        .flatMap(fields -> SentinelReplicaView.parse(fields, master).stream())
-                        .sorted(Comparator.comparing(SentinelReplicaView::address))
+                        .flatMap(fields -> SentinelReplicaReply.parse(fields, master).stream())
+                        .sorted(Comparator.comparing(SentinelReplicaReply::address))
                         .toList(),
                 new Timers(
                         tilt,
@@ -107,7 +107,7 @@ public record SentinelFailoverReadiness(
     }
 
     /** Returns these facts with the addresses spelled as in the registry. */
-    SentinelFailoverReadiness canonical(TrackedMaster about, HostResolver names) {
+    SentinelFailoverReadiness canonical(PrimaryTrackingConfig about, HostResolver names) {
         UnaryOperator<Peer> spelled =
                 peer -> new Peer(peer.id(), names.canonical(peer.address(), about.sentinels()), peer.down());
         return new SentinelFailoverReadiness(
@@ -116,7 +116,7 @@ public record SentinelFailoverReadiness(
                 replicas,
                 peers.map(all -> all.stream().map(spelled).toList()),
                 watched.stream()
-                        .map(one -> new SentinelReplicaView(
+                        .map(one -> new SentinelReplicaReply(
                                 names.canonical(one.address(), about.listed().keySet()), one.flaw()))
                         .toList(),
                 timers);

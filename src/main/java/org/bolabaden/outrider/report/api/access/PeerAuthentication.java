@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.peers.CallingPeerInfo;
+import org.bolabaden.outrider.fleet.peers.PeerRequestSender;
 import org.bolabaden.outrider.fleet.peers.PeerAdmission;
 import org.bolabaden.outrider.fleet.peers.auth.AuthenticationInfoHeader;
 import org.bolabaden.outrider.fleet.peers.auth.Nonces;
@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.peers.auth.PeerHmacKey;
 import org.bolabaden.outrider.fleet.peers.auth.PeerRequestNonces;
 import org.bolabaden.outrider.fleet.peers.auth.PeerToken;
 import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 
 /**
  * Admits a peer that proves that it knows the token of {@code peers.token_file}, and proves the same to the peer in
@@ -33,13 +33,13 @@ public class PeerAuthentication {
             "only the sidecars of the other nodes may read this, using the token in peers.token_file; to read it"
                     + " by hand, send 'Authorization: Bearer TOKEN'";
 
-    private final StageQueryFacade stages;
+    private final SidecarComponents stages;
     private final TokenCheck tokens;
     private final ConnectionTimeouts connections;
     private final PeerToken token;
     private final Nonces nonces;
 
-    PeerAuthentication(StageQueryFacade stages, TokenCheck tokens, ConnectionTimeouts connections) {
+    PeerAuthentication(SidecarComponents stages, TokenCheck tokens, ConnectionTimeouts connections) {
         this.stages = stages;
         this.tokens = tokens;
         this.connections = connections;
@@ -129,8 +129,8 @@ public class PeerAuthentication {
                 ? PeerAdmission.LISTED
                 : stages.peers()
                         .membership()
-                        .admit(CallingPeerInfo.read(
-                                request.getHeader(CallingPeerInfo.HEADER), CallerResolver.address(request)));
+                        .admit(PeerRequestSender.read(
+                                request.getHeader(PeerRequestSender.HEADER), CallerResolver.address(request)));
     }
 
     private Visitor admit(Path file, HttpServerRequest request) {

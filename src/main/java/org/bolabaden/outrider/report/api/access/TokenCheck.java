@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
@@ -23,12 +23,12 @@ class TokenCheck {
     private static final Duration TELL_AGAIN = Duration.ofMinutes(1);
     private static final int LONGEST_TOKEN = 4_096;
 
-    private final StageQueryFacade stages;
+    private final SidecarComponents stages;
     private final ConnectionTimeouts connections;
-    private final FailedTokenLimit attempts = new FailedTokenLimit();
+    private final WrongTokenRateLimit attempts = new WrongTokenRateLimit();
     private Instant unreadableTold = Instant.EPOCH;
 
-    TokenCheck(StageQueryFacade stages, ConnectionTimeouts connections) {
+    TokenCheck(SidecarComponents stages, ConnectionTimeouts connections) {
         this.stages = stages;
         this.connections = connections;
     }
@@ -82,7 +82,7 @@ class TokenCheck {
         if (attempts.failed(caller, now)) {
             stages.events()
                     .emit(Event.warn("authentication_throttled")
-                            .reason(caller + " sent " + FailedTokenLimit.AT_ONCE
+                            .reason(caller + " sent " + WrongTokenRateLimit.AT_ONCE
                                     + " wrong tokens within a minute; the right one is still accepted"));
         }
         return false;

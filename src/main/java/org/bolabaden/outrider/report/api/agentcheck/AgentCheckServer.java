@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 
@@ -25,14 +25,14 @@ public final class AgentCheckServer implements AutoCloseable {
     private static final int IDLE_SECONDS = 5;
 
     private final Vertx vertx;
-    private final StageQueryFacade stages;
-    private final LegacyDrainMigration earlier;
+    private final SidecarComponents stages;
+    private final PreUpgradeDrainTracker earlier;
     private final NetServer server;
 
-    private AgentCheckServer(Vertx vertx, StageQueryFacade stages) {
+    private AgentCheckServer(Vertx vertx, SidecarComponents stages) {
         this.vertx = vertx;
         this.stages = stages;
-        this.earlier = LegacyDrainMigration.at(
+        this.earlier = PreUpgradeDrainTracker.at(
                 stages.settings().stateDir(), stages.drains().inForce());
         this.server = vertx.createNetServer(
                         new NetServerOptions().setIdleTimeout(IDLE_SECONDS).setIdleTimeoutUnit(TimeUnit.SECONDS))
@@ -40,7 +40,7 @@ public final class AgentCheckServer implements AutoCloseable {
     }
 
     /** Starts to listen. If the port is taken, an event reports it and the rest of the sidecar carries on. */
-    public static AgentCheckServer start(Vertx vertx, Endpoint listen, StageQueryFacade stages) {
+    public static AgentCheckServer start(Vertx vertx, Endpoint listen, SidecarComponents stages) {
         AgentCheckServer check = new AgentCheckServer(vertx, stages);
         check.server
                 .listen(listen.port(), listen.host())

@@ -21,7 +21,7 @@ public final class ConnectionCountLimit {
     private static final AttributeKey<ConnectionCountLimit> COUNTED =
             AttributeKey.valueOf(ConnectionCountLimit.class, "COUNTED");
 
-    private final ConnectionSlots<Channel> slots = new ConnectionSlots<>(MAX, MAX_OF_ONE);
+    private final ConnectionEvictionPolicy<Channel> slots = new ConnectionEvictionPolicy<>(MAX, MAX_OF_ONE);
 
     /**
      * Counts a connection until it closes, and closes the one that it evicts. Returns false if the new connection

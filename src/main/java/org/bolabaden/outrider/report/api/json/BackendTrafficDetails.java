@@ -7,7 +7,7 @@ import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.fleet.routing.ServiceContainers;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
@@ -29,7 +29,7 @@ public record BackendTrafficDetails(
     }
 
     /** Returns the details of each backend by the latest verdict, for one answer of the API. */
-    static Source of(StageQueryFacade stages) {
+    static Source of(SidecarComponents stages) {
         Peers fleet = stages.peers().fleet();
         ServiceContainers own = stages.discovery().view().serviceContainers();
         BackendRequestFailures failing = new BackendRequestFailures(

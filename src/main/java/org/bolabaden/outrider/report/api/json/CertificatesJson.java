@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateRanking;
-import org.bolabaden.outrider.apply.certificates.CertificateRequester;
+import org.bolabaden.outrider.apply.certificates.CertificateOrderService;
 import org.bolabaden.outrider.apply.certificates.CertificateStage;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificateStatus;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 
 /** The certificates of the fleet and of this node's proxy, as JSON. It never contains a private key. */
 @RegisterForReflection
@@ -71,7 +71,7 @@ public final class CertificatesJson {
     /** The sets of names for which this node is ordering a certificate now. */
     public record Renewals(List<List<String>> renewing) {}
 
-    public static Listing of(StageQueryFacade stages, Instant now) {
+    public static Listing of(SidecarComponents stages, Instant now) {
         CertificateStage stage = stages.certificates();
         Map<String, List<CertificateMetadata>> byNode = new TreeMap<>();
         stage.report().ifPresent(own -> {
@@ -97,10 +97,10 @@ public final class CertificatesJson {
     }
 
     static List<OfNames> sets(
-            Map<String, List<CertificateMetadata>> byNode, List<CertificateRequester.Order> orders, Instant now) {
+            Map<String, List<CertificateMetadata>> byNode, List<CertificateOrderService.Order> orders, Instant now) {
         Map<CertificateDomains, CertificateMetadata> newest = CertificateRanking.of(
                 byNode.values().stream().flatMap(List::stream).toList(), now);
-        return Stream.concat(newest.keySet().stream(), orders.stream().map(CertificateRequester.Order::names))
+        return Stream.concat(newest.keySet().stream(), orders.stream().map(CertificateOrderService.Order::names))
                 .distinct()
                 .sorted()
                 .map(names -> set(
@@ -117,7 +117,7 @@ public final class CertificatesJson {
     private static OfNames set(
             CertificateDomains names,
             Optional<CertificateMetadata> newest,
-            Optional<CertificateRequester.Order> order,
+            Optional<CertificateOrderService.Order> order,
             Map<String, List<CertificateMetadata>> byNode,
             Instant now) {
         List<String> holders = byNode.entrySet().stream()
@@ -139,10 +139,10 @@ public final class CertificatesJson {
                 byNode.keySet().stream()
                         .filter(node -> newest.isPresent() && !holders.contains(node))
                         .toList(),
-                order.map(CertificateRequester.Order::state).filter(state -> !state.isEmpty()),
-                order.flatMap(CertificateRequester.Order::due),
-                order.flatMap(CertificateRequester.Order::failure)
+                order.map(CertificateOrderService.Order::state).filter(state -> !state.isEmpty()),
+                order.flatMap(CertificateOrderService.Order::due),
+                order.flatMap(CertificateOrderService.Order::failure)
                         .map(last -> new OrderFailure(last.node(), last.at(), last.reason(), last.remedy())),
-                order.filter(CertificateRequester.Order::skipped).isPresent());
+                order.filter(CertificateOrderService.Order::skipped).isPresent());
     }
 }

@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
 import org.bolabaden.outrider.fleet.discovery.ServicesYamlLabelDrift;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniRouteStatus;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 
 /**
@@ -158,7 +158,7 @@ public final class DiscoveredRoutesJson {
      */
     public record Home(String router, String rule, String reason) {}
 
-    public static Discovered discovered(StageQueryFacade stages) {
+    public static Discovered discovered(SidecarComponents stages) {
         DiscoveryStatus status = stages.discovery().view().status();
         return new Discovered(
                 status.on(),
@@ -199,7 +199,7 @@ public final class DiscoveredRoutesJson {
                 status.on() ? ports(stages) : List.of());
     }
 
-    private static List<Port> ports(StageQueryFacade stages) {
+    private static List<Port> ports(SidecarComponents stages) {
         ContainerAccessFactory accesses = new ContainerAccessFactory(stages);
         return stages.plan().services().values().stream()
                 .map(ServicePlan::service)
@@ -235,7 +235,7 @@ public final class DiscoveredRoutesJson {
                 one.reason());
     }
 
-    private static List<Application> applications(StageQueryFacade stages) {
+    private static List<Application> applications(SidecarComponents stages) {
         NodeName self = stages.services().nameOf(stages.settings().node());
         return stages.discovery().view().own().stream()
                 .flatMap(word ->
@@ -245,7 +245,7 @@ public final class DiscoveredRoutesJson {
                 .toList();
     }
 
-    private static List<Written> written(StageQueryFacade stages) {
+    private static List<Written> written(SidecarComponents stages) {
         return ServicesYamlLabelDrift.of(
                         stages.registry().running().registry(),
                         stages.discovery().view().told())
@@ -265,10 +265,10 @@ public final class DiscoveredRoutesJson {
                         service.name().value(),
                         route.router(),
                         TraefikRuleRedactor.of(route.rule()),
-                        route.guard() != InterceptingMiddlewareKind.NONE,
+                        route.guard() != AuthMiddlewarePresence.NONE,
                         Optional.of(route.guard())
-                                .filter(guard -> guard != InterceptingMiddlewareKind.NONE)
-                                .map(InterceptingMiddlewareKind::word),
+                                .filter(guard -> guard != AuthMiddlewarePresence.NONE)
+                                .map(AuthMiddlewarePresence::word),
                         route.since(),
                         service.backends().stream()
                                 .map(backend -> backend.node().value())

@@ -12,8 +12,8 @@ import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
-import org.bolabaden.outrider.report.stages.MaintenanceBypassAdvice;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.MaintenanceAccessAdvice;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** Drains as JSON, with their open sessions in the proxies. This is public API: change it only on purpose. */
@@ -105,16 +105,16 @@ public final class DrainsJson {
             @Schema(name = "move_primary") Optional<Boolean> movePrimary,
             Optional<String> message) {}
 
-    public static List<Drain> drains(StageQueryFacade stages) {
+    public static List<Drain> drains(SidecarComponents stages) {
         return drains(stages, stages.drains().inForce().isEmpty() ? Map.of() : stages.busy());
     }
 
     /** Returns the drains without their session counts, which would cost a query to HAProxy. */
-    static List<Drain> withoutSessions(StageQueryFacade stages) {
+    static List<Drain> withoutSessions(SidecarComponents stages) {
         return drains(stages, Map.of());
     }
 
-    private static List<Drain> drains(StageQueryFacade stages, Map<BackendId, BackendSessionCounter.Busy> busy) {
+    private static List<Drain> drains(SidecarComponents stages, Map<BackendId, BackendSessionCounter.Busy> busy) {
         return stages.drains().inForce().all().stream()
                 .map(drain -> drain(drain, stages, busy))
                 .toList();
@@ -122,7 +122,7 @@ public final class DrainsJson {
 
     public static Drain drain(
             org.bolabaden.outrider.health.drain.Drain drain,
-            StageQueryFacade stages,
+            SidecarComponents stages,
             Map<BackendId, BackendSessionCounter.Busy> busy) {
         Map<BackendId, BackendSessionCounter.Busy> servers = new TreeMap<>();
         List<BackendId> drained = drain.target().among(stages.drainable());
@@ -130,9 +130,9 @@ public final class DrainsJson {
         // A node without backends has no sessions, although HAProxy says nothing of it.
         Optional<Map<BackendId, BackendSessionCounter.Busy>> open =
                 Optional.of(servers).filter(known -> !known.isEmpty() || drained.isEmpty());
-        Optional<MaintenanceBypassAdvice> closed = drain.closure().isPresent()
+        Optional<MaintenanceAccessAdvice> closed = drain.closure().isPresent()
                         && drain.target() instanceof DrainTarget.OfService of
-                ? stages.services().service(of.service()).map(service -> new MaintenanceBypassAdvice(stages, service))
+                ? stages.services().service(of.service()).map(service -> new MaintenanceAccessAdvice(stages, service))
                 : Optional.empty();
         return new Drain(
                 drain.target().toString(),
@@ -155,10 +155,10 @@ public final class DrainsJson {
                 Optional.empty(),
                 drain.closure()
                         .map(closure -> new ClosedSite(
-                                closure.site(), closure.message(), closed.flatMap(MaintenanceBypassAdvice::look))));
+                                closure.site(), closure.message(), closed.flatMap(MaintenanceAccessAdvice::look))));
     }
 
-    private static DrainThere there(DrainId drain, Peer peer, Optional<MaintenanceBypassAdvice> closed) {
+    private static DrainThere there(DrainId drain, Peer peer, Optional<MaintenanceAccessAdvice> closed) {
         Optional<RemainingSessions> left =
                 peer.view().flatMap(view -> Optional.ofNullable(view.left().get(drain)));
         return new DrainThere(

@@ -10,13 +10,13 @@ import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.frontdoor.DnsPresenceCheck;
+import org.bolabaden.outrider.report.frontdoor.MissingDnsRecordCheck;
 import org.bolabaden.outrider.report.stages.NodeStateWithVerdict;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.bolabaden.outrider.report.verdict.RequestPathTracer;
 import org.bolabaden.outrider.report.verdict.ServiceHostNameIndex;
 import org.bolabaden.outrider.report.verdict.StepResult;
-import org.bolabaden.outrider.report.verdict.TracedRequestTarget;
+import org.bolabaden.outrider.report.verdict.TracedServiceAndBackend;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -33,11 +33,11 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
     private static final Duration ANSWER = Duration.ofSeconds(3);
 
     /** Has Outrider's own request sent now, and waits a moment for its answer. */
-    public static void ask(String asked, StageQueryFacade stages) throws InterruptedException {
+    public static void ask(String asked, SidecarComponents stages) throws InterruptedException {
         stages.frontDoor().askNow(nameOf(asked, stages), ANSWER);
     }
 
-    private static String nameOf(String asked, StageQueryFacade stages) {
+    private static String nameOf(String asked, SidecarComponents stages) {
         try {
             return ServiceLookup.passed(asked, stages)
                     .map(PassthroughService::service)
@@ -58,14 +58,14 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
      *
      * @throws NotFoundException if nothing asks for the name, or its service has no host name
      */
-    public static NameJson of(String asked, StageQueryFacade stages) throws InterruptedException {
+    public static NameJson of(String asked, SidecarComponents stages) throws InterruptedException {
         String typed = hostOf(asked);
         NodeStateWithVerdict judged = stages.verdict().judge();
         Optional<PassthroughService> passed = ServiceLookup.passed(asked, stages);
         if (passed.isPresent()) {
             return of(
                     passed.get().copies().name().host(),
-                    Optional.of(TracedRequestTarget.of(passed.get())),
+                    Optional.of(TracedServiceAndBackend.of(passed.get())),
                     judged,
                     stages);
         }
@@ -90,23 +90,23 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
                                         ServiceHostNameIndex.of(plan.service()).findFirst()))
                 .orElseThrow(() ->
                         new NotFoundException("the service " + plan.service().name() + " has no host name"));
-        return of(host, Optional.of(TracedRequestTarget.of(plan, judged.state())), judged, stages);
+        return of(host, Optional.of(TracedServiceAndBackend.of(plan, judged.state())), judged, stages);
     }
 
     private static NameJson of(
-            String host, Optional<TracedRequestTarget> to, NodeStateWithVerdict judged, StageQueryFacade stages)
+            String host, Optional<TracedServiceAndBackend> to, NodeStateWithVerdict judged, SidecarComponents stages)
             throws InterruptedException {
         RequestPathTracer steps = new RequestPathTracer(judged.state(), judged.overview(), host, to);
         return new NameJson(
                 host, to.map(one -> one.service().name().value()), lookedUp(host, steps, stages), steps.curl());
     }
 
-    private static List<StepResult> lookedUp(String host, RequestPathTracer steps, StageQueryFacade stages)
+    private static List<StepResult> lookedUp(String host, RequestPathTracer steps, SidecarComponents stages)
             throws InterruptedException {
         if (!steps.hasFullName()) {
             return steps.all(List.of(), false);
         }
-        DnsPresenceCheck.Answer answer = stages.frontDoor().lookups().ask(host, LOOKUP);
+        MissingDnsRecordCheck.Answer answer = stages.frontDoor().lookups().ask(host, LOOKUP);
         return steps.all(answer.addresses(), answer.denied());
     }
 }

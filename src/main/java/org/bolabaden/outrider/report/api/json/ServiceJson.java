@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.fleet.docker.ReplicaContainerInfo;
+import org.bolabaden.outrider.fleet.docker.ContainerNameAndImage;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.sentinel.PrimaryStatus;
@@ -19,7 +19,7 @@ import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.history.HistoryRecordingStage;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.bolabaden.outrider.support.observe.Traffic;
 
 /** Services, their backends and the plan as JSON. This is public API: change it only on purpose. */
@@ -122,7 +122,7 @@ public final class ServiceJson {
      * @param logs the command that shows its log, on the backend's node
      */
     public record Container(String name, Optional<String> image, String logs) {
-        static Container of(ReplicaContainerInfo container) {
+        static Container of(ContainerNameAndImage container) {
             return new Container(container.name(), container.image(), "docker logs --tail 50 " + container.name());
         }
     }
@@ -175,7 +175,7 @@ public final class ServiceJson {
             String reason,
             Optional<BackendsReceivingTraffic.Out> out) {}
 
-    public static List<Service> services(StageQueryFacade stages) {
+    public static List<Service> services(SidecarComponents stages) {
         Map<BackendId, BackendHealth> health = stages.health().snapshot();
         BackendsReceivingTraffic proxies = stages.proxies();
         var all = stages.plan();
@@ -190,7 +190,7 @@ public final class ServiceJson {
     }
 
     /** Returns the service with this name, or the one that serves this host and path. */
-    public static Service service(String name, StageQueryFacade stages) {
+    public static Service service(String name, SidecarComponents stages) {
         BackendTrafficDetails.Source details = BackendTrafficDetails.of(stages);
         return ServiceLookup.passed(name, stages)
                 .map(passed -> PassthroughServiceJson.of(passed, details))
@@ -207,7 +207,7 @@ public final class ServiceJson {
             ServicePlan plan,
             Map<BackendId, BackendHealth> health,
             BackendsReceivingTraffic proxies,
-            StageQueryFacade stages,
+            SidecarComponents stages,
             ContainerAccessFactory accesses,
             BackendTrafficDetails.Source details) {
         return service(
@@ -329,7 +329,7 @@ public final class ServiceJson {
         return Math.round(nanos / 1_000.0) / 1_000.0;
     }
 
-    public static Plan plan(StageQueryFacade stages) {
+    public static Plan plan(SidecarComponents stages) {
         List<PlannedServer> servers = new ArrayList<>();
         BackendsReceivingTraffic proxies = stages.proxies();
         stages.plan().services().values().forEach(service -> {

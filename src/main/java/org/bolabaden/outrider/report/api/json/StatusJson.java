@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.observe.Version;
 
@@ -121,7 +121,7 @@ public final class StatusJson {
      */
     public record Problem(String type, String title, int status, String detail) {}
 
-    public static Status status(StageQueryFacade stages) {
+    public static Status status(SidecarComponents stages) {
         List<ServiceJson.Service> services = ServiceJson.services(stages);
         List<ServiceJson.Backend> backends = services.stream()
                 .flatMap(service -> service.backends().stream())
@@ -160,13 +160,13 @@ public final class StatusJson {
     }
 
     /** Returns whether the registry and all outputs match the configuration files. */
-    private static boolean isSettled(StageQueryFacade stages) {
+    private static boolean isSettled(SidecarComponents stages) {
         return stages.registry().error().isEmpty()
                 && stages.distribution().status().remoteError().isEmpty()
                 && stages.outputs().statuses().stream().allMatch(output -> output.state() == OutputStatus.State.LIVE);
     }
 
-    public static RegistryStatus registry(StageQueryFacade stages) {
+    public static RegistryStatus registry(SidecarComponents stages) {
         RegistrySyncStatus came = stages.distribution().status();
         return new RegistryStatus(
                 stages.services().files(),
@@ -193,14 +193,14 @@ public final class StatusJson {
                 .toList();
     }
 
-    public static Reloaded reloaded(StageQueryFacade stages) {
+    public static Reloaded reloaded(SidecarComponents stages) {
         return new Reloaded(
                 isSettled(stages) ? "ok" : "degraded",
                 registry(stages),
                 outputs(stages.outputs().statuses()));
     }
 
-    static HaproxyStatus haproxy(StageQueryFacade stages) {
+    static HaproxyStatus haproxy(SidecarComponents stages) {
         Optional<ActualState> actual = stages.actual();
         NodeSettings.Haproxy settings = stages.settings().haproxy();
         return new HaproxyStatus(

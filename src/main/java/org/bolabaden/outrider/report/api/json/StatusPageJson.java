@@ -27,7 +27,7 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.history.Uptime;
-import org.bolabaden.outrider.report.stages.StageQueryFacade;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
@@ -127,7 +127,7 @@ public final class StatusPageJson {
      * @param names the services to include; empty for all
      * @param latency whether each backend comes with the durations of its last checks
      */
-    public static Page page(StageQueryFacade stages, Set<String> names, boolean latency) {
+    public static Page page(SidecarComponents stages, Set<String> names, boolean latency) {
         Map<BackendId, BackendHealth> health = stages.health().snapshot();
         Verdict overview = stages.overview();
         Rows rows = new Rows(
@@ -158,7 +158,7 @@ public final class StatusPageJson {
 
     /** Makes the rows of one page. */
     private record Rows(
-            StageQueryFacade stages,
+            SidecarComponents stages,
             Verdict overview,
             Map<BackendId, BackendHealth> health,
             BackendsReceivingTraffic proxies,

@@ -51,10 +51,10 @@ public final class MessageSender {
      * @throws InterruptedException when the thread is asked to stop
      */
     public DeliveryOutcome deliver(Message message, NotificationReceiver receiver) throws InterruptedException {
-        return deliver(IdempotentMessage.first(message), receiver);
+        return deliver(MessageWithIdempotencyKey.first(message), receiver);
     }
 
-    DeliveryOutcome deliver(IdempotentMessage delivery, NotificationReceiver receiver) throws InterruptedException {
+    DeliveryOutcome deliver(MessageWithIdempotencyKey delivery, NotificationReceiver receiver) throws InterruptedException {
         ReceiverSecretReader secrets = new ReceiverSecretReader();
         Duration within = receiver.target() instanceof Email ? MAIL_DEADLINE : HTTP_DEADLINE;
         return switch (attempt(delivery, receiver, secrets, within)) {
@@ -91,7 +91,7 @@ public final class MessageSender {
     }
 
     private DeliveryOutcome attempt(
-            IdempotentMessage delivery, NotificationReceiver receiver, ReceiverSecretReader secrets, Duration within)
+            MessageWithIdempotencyKey delivery, NotificationReceiver receiver, ReceiverSecretReader secrets, Duration within)
             throws InterruptedException {
         try {
             DeliveryOutcome outcome = VertxHttpClient.await(send(delivery, receiver, secrets), within);
@@ -104,7 +104,7 @@ public final class MessageSender {
     }
 
     private Future<DeliveryOutcome> send(
-            IdempotentMessage delivery, NotificationReceiver receiver, ReceiverSecretReader secrets)
+            MessageWithIdempotencyKey delivery, NotificationReceiver receiver, ReceiverSecretReader secrets)
             throws IOException {
         Message message = delivery.message();
         return switch (receiver.target()) {

@@ -21,7 +21,7 @@ record MessagingServiceRequest(HttpMethod method, URI url, Map<String, String> h
     }
 
     static MessagingServiceRequest of(
-            IdempotentMessage delivery,
+            MessageWithIdempotencyKey delivery,
             NotificationReceiver.Channel channel,
             NotificationReceiver.Pace pace,
             ReceiverSecretReader secrets)

@@ -15,11 +15,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
-import org.bolabaden.outrider.report.notify.ActiveAlarms;
+import org.bolabaden.outrider.report.notify.FiringAlerts;
 import org.bolabaden.outrider.report.notify.Message;
 import org.bolabaden.outrider.report.notify.NotificationTracker;
-import org.bolabaden.outrider.report.notify.PeerSendOrderCoordinator;
-import org.bolabaden.outrider.report.notify.ReceiverRules;
+import org.bolabaden.outrider.report.notify.NotificationTurnCoordinator;
+import org.bolabaden.outrider.report.notify.ReceiverEventFilter;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -47,7 +47,7 @@ final class ReceiverWorker implements AutoCloseable {
     private final InstantSource clock;
     private final EventSink events;
     private final DeliveryCounts counts;
-    private final Supplier<Optional<ActiveAlarms>> alarms;
+    private final Supplier<Optional<FiringAlerts>> alarms;
     private final NotificationTracker tracker;
     private final BlockingQueue<RecordedEvent> queue = new ArrayBlockingQueue<>(QUEUE);
     private final AtomicLong overflowed = new AtomicLong();
@@ -56,13 +56,13 @@ final class ReceiverWorker implements AutoCloseable {
     private final PeriodicWorker worker;
     private final DeliveryFailureReporter fault;
     private final Supplier<PeerDeliverySync> link;
-    private final PeerSendOrderCoordinator sendingTurn;
+    private final NotificationTurnCoordinator sendingTurn;
     private final ReceiverFingerprint identity = new ReceiverFingerprint();
     private volatile Optional<AlertDeliveryReport> report = Optional.empty();
     private volatile NotificationReceiver receiver;
     // This field and the following ones are used only by the worker's thread.
     private NotificationReceiver followed;
-    private Optional<IdempotentMessage> undelivered = Optional.empty();
+    private Optional<MessageWithIdempotencyKey> undelivered = Optional.empty();
     private Optional<DeliveryRetrySchedule> retries = Optional.empty();
 
     ReceiverWorker(
@@ -72,7 +72,7 @@ final class ReceiverWorker implements AutoCloseable {
             InstantSource clock,
             EventSink events,
             DeliveryCounts counts,
-            Supplier<Optional<ActiveAlarms>> alarms,
+            Supplier<Optional<FiringAlerts>> alarms,
             Supplier<PeerDeliverySync> link) {
         this.link = link;
         this.alarms = alarms;
@@ -83,8 +83,8 @@ final class ReceiverWorker implements AutoCloseable {
         this.events = events;
         this.counts = counts;
         this.fault = new DeliveryFailureReporter(receiver.name(), events);
-        this.sendingTurn = new PeerSendOrderCoordinator(node);
-        this.tracker = new NotificationTracker(node, ReceiverRules.of(receiver), clock.instant());
+        this.sendingTurn = new NotificationTurnCoordinator(node);
+        this.tracker = new NotificationTracker(node, ReceiverEventFilter.of(receiver), clock.instant());
         this.worker = new PeriodicWorker(
                 "notify-" + receiver.name(), LONGEST_TURN, LONGEST_SLEEP, Duration.ZERO, this::turn, this::failed);
         worker.start();
@@ -109,7 +109,7 @@ final class ReceiverWorker implements AutoCloseable {
 
     /** Queues an event for the receiver, without blocking. */
     void heard(RecordedEvent event) {
-        if (ReceiverRules.of(receiver).concerns(event.event())) {
+        if (ReceiverEventFilter.of(receiver).concerns(event.event())) {
             if (!queue.offer(event)) {
                 overflowed.incrementAndGet();
             }
@@ -207,7 +207,7 @@ final class ReceiverWorker implements AutoCloseable {
         NotificationReceiver wanted = receiver;
         if (!wanted.equals(followed)) {
             followed = wanted;
-            tracker.follow(ReceiverRules.of(wanted));
+            tracker.follow(ReceiverEventFilter.of(wanted));
             retries = Optional.empty();
             tryAgain(clock.instant());
         }
@@ -222,8 +222,8 @@ final class ReceiverWorker implements AutoCloseable {
         if (message.items().isEmpty() && message.missed() == 0) {
             return;
         }
-        IdempotentMessage delivery =
-                undelivered.map(last -> last.retry(message)).orElseGet(() -> IdempotentMessage.first(message));
+        MessageWithIdempotencyKey delivery =
+                undelivered.map(last -> last.retry(message)).orElseGet(() -> MessageWithIdempotencyKey.first(message));
         switch (sender.deliver(delivery, followed)) {
             case DeliveryOutcome.Delivered taken -> {
                 markDelivered(message);

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
-import org.bolabaden.outrider.support.observe.AlarmType;
+import org.bolabaden.outrider.support.observe.AlertType;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.process.BootId;
@@ -35,7 +35,7 @@ public final class UncleanStopNotifier implements Stage {
     @Override
     public void start() {
         FILE.readIfIntact(file, Running::boot)
-                .ifPresent(before -> receivers.emit(Event.error(AlarmType.UNCLEAN_STOP.word())
+                .ifPresent(before -> receivers.emit(Event.error(AlertType.UNCLEAN_STOP.word())
                         .reason(
                                 before.equals(BootId.read())
                                         ? "Outrider was killed or has crashed, and is running again"

@@ -59,7 +59,7 @@ final class OrderingNode implements AutoCloseable, PeerCertificateSource {
     private final Path directory;
     private final Vertx vertx;
     private volatile CertificateStage certificates;
-    private volatile OrderStage orders;
+    private volatile CertificateOrderingStage orders;
 
     /** @param watcher further lines of watcher.yaml */
     OrderingNode(String name, Path parent, Vertx vertx, int dnsPort, String host, String... watcher)
@@ -109,7 +109,7 @@ final class OrderingNode implements AutoCloseable, PeerCertificateSource {
                 () -> orders.changed(),
                 events::add,
                 clock);
-        orders = new OrderStage(
+        orders = new CertificateOrderingStage(
                 held,
                 PeerAcmeAccountVerifierTest.under("the token"),
                 () -> PlannedRouting.NONE,
@@ -169,7 +169,7 @@ final class OrderingNode implements AutoCloseable, PeerCertificateSource {
         return certificates.held();
     }
 
-    OrderStage orders() {
+    CertificateOrderingStage orders() {
         return orders;
     }
 

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.certificates.CertificateRequester;
+import org.bolabaden.outrider.apply.certificates.CertificateOrderService;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01TokenFetcher;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
@@ -41,7 +41,7 @@ class RetriesTest {
         authority.failsValidation = names -> true;
     }
 
-    private CertificateRequester.Failure shownBy(SimulatedOrderer node) {
+    private CertificateOrderService.Failure shownBy(SimulatedOrderer node) {
         return OrderStatusList.of(node.book, fleet.now).getFirst().failure().orElseThrow();
     }
 

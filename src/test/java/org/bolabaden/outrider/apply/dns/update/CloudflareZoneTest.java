@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.dns.OwnerTag;
+import org.bolabaden.outrider.apply.dns.RecordOwnerComment;
 import org.bolabaden.outrider.apply.dns.RecordKey;
 import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.ZoneChange.Purpose;
@@ -61,12 +61,12 @@ class CloudflareZoneTest {
         return zone(Map.of("CF_API_TOKEN", CloudflareStandIn.TOKEN, "CF_ZONE_ID", CloudflareStandIn.ZONE));
     }
 
-    private static ZoneRecord record(String id, String address, OwnerTag mark) {
+    private static ZoneRecord record(String id, String address, RecordOwnerComment mark) {
         return new ZoneRecord(id, KEY, InetAddress.ofLiteral(address), 60, false, mark);
     }
 
     private static ZoneChange create(String address) {
-        return new ZoneChange.Create(record("", address, OwnerTag.of("node1")), Purpose.PUBLISH, "test");
+        return new ZoneChange.Create(record("", address, RecordOwnerComment.of("node1")), Purpose.PUBLISH, "test");
     }
 
     private ZoneException failure(CloudflareZone zone) {
@@ -80,11 +80,11 @@ class CloudflareZoneTest {
         zone.apply(create("203.0.113.5"));
         ZoneRecord made = zone.records(List.of(NAME)).getFirst();
         zone.apply(new ZoneChange.Update(
-                made, record(made.id(), "203.0.113.6", OwnerTag.of("node1").leaving(true)), Purpose.CORRECT, "test"));
+                made, record(made.id(), "203.0.113.6", RecordOwnerComment.of("node1").leaving(true)), Purpose.CORRECT, "test"));
         Set<String> changed = api.of(NAME);
         zone.apply(new ZoneChange.Delete(made, Purpose.WITHDRAW, "test"));
 
-        assertThat(made.mark()).isEqualTo(OwnerTag.of("node1"));
+        assertThat(made.mark()).isEqualTo(RecordOwnerComment.of("node1"));
         assertThat(made.ttl()).isEqualTo(60);
         assertThat(changed).containsExactly("203.0.113.6 outrider node=node1 leaving");
         assertThat(api.of(NAME)).isEmpty();
@@ -114,7 +114,7 @@ class CloudflareZoneTest {
         assertThat(records)
                 .singleElement()
                 .satisfies(record ->
-                        assertThat(record.mark()).isEqualTo(OwnerTag.of("node2").leaving(true)));
+                        assertThat(record.mark()).isEqualTo(RecordOwnerComment.of("node2").leaving(true)));
         assertThat(CloudflareZone.above("*.a.example.org")).containsExactly("a.example.org", "example.org");
     }
 
@@ -155,7 +155,7 @@ class CloudflareZoneTest {
         CloudflareZone zone = zone();
 
         ZoneException taken = catchThrowableOfType(ZoneException.class, () -> zone.apply(create("203.0.113.5")));
-        ZoneRecord gone = record("nosuchrecord", "203.0.113.9", OwnerTag.of("node1"));
+        ZoneRecord gone = record("nosuchrecord", "203.0.113.9", RecordOwnerComment.of("node1"));
         ZoneException missing = catchThrowableOfType(
                 ZoneException.class, () -> zone.apply(new ZoneChange.Delete(gone, Purpose.WITHDRAW, "test")));
 
@@ -199,7 +199,7 @@ class CloudflareZoneTest {
     void aZoneThatDoesNotHaveTheNameKeepsNothingOfIt() {
         RecordKey elsewhere = new RecordKey("www.example.com", RecordType.A);
         ZoneRecord record =
-                new ZoneRecord("", elsewhere, InetAddress.ofLiteral("203.0.113.5"), 60, false, OwnerTag.of("node1"));
+                new ZoneRecord("", elsewhere, InetAddress.ofLiteral("203.0.113.5"), 60, false, RecordOwnerComment.of("node1"));
 
         ZoneException wrong = catchThrowableOfType(
                 ZoneException.class, () -> zone().apply(new ZoneChange.Create(record, Purpose.PUBLISH, "test")));
@@ -212,7 +212,7 @@ class CloudflareZoneTest {
 
     @Test
     void aNameThatNoCommentHoldsIsRefusedBeforeAnythingIsSent() {
-        ZoneRecord record = record("", "203.0.113.5", OwnerTag.of("n".repeat(90)));
+        ZoneRecord record = record("", "203.0.113.5", RecordOwnerComment.of("n".repeat(90)));
 
         ZoneException tooLong = catchThrowableOfType(
                 ZoneException.class, () -> zone().apply(new ZoneChange.Create(record, Purpose.PUBLISH, "test")));

@@ -60,7 +60,7 @@ class DnsRecordsStageTest {
     }
 
     private DnsRecordsStage recordsOf(
-            Supplier<DnsRecordsStage.Belonging> belonging, RecordsLackingCertificate unserved) {
+            Supplier<DnsRecordsStage.Belonging> belonging, MissingCertificateCheck unserved) {
         return new DnsRecordsStage(
                 new DnsRecordsStage.Seams("node1", () -> false, deaths::get, () -> 1),
                 new DnsRecordsStage.Fitness(belonging, unserved, Optional::empty),

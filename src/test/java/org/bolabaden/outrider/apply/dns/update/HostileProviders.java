@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.dns.OwnerTag;
+import org.bolabaden.outrider.apply.dns.RecordOwnerComment;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.fuzz.DnsGrammar;
@@ -51,7 +51,7 @@ public final class HostileProviders {
                         .keepingSecret(),
                 Target.answering(
                         "dns-mark",
-                        input -> Reading.of(OwnerTag.read(new String(input, StandardCharsets.UTF_8))
+                        input -> Reading.of(RecordOwnerComment.read(new String(input, StandardCharsets.UTF_8))
                                 .node()
                                 .isPresent())));
     }
@@ -73,7 +73,7 @@ public final class HostileProviders {
     private static Reading message(TsigKey own, byte[] input) throws IOException {
         WireMessage.Answer answer = WireMessage.read(input);
         for (WireRecord record : answer.answers()) {
-            OwnerTag.read(record.text());
+            RecordOwnerComment.read(record.text());
         }
         try {
             own.verify(answer, new Bytes(""), 1);

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.dns.DesiredRecord;
 import org.bolabaden.outrider.apply.dns.DesiredRecords;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
-import org.bolabaden.outrider.apply.dns.OwnerTag;
+import org.bolabaden.outrider.apply.dns.RecordOwnerComment;
 import org.bolabaden.outrider.apply.dns.RecordKey;
 import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.ZoneChange.Purpose;
@@ -66,7 +66,7 @@ class Rfc2136ZoneTest {
         return zone(Optional.of(named.key()));
     }
 
-    private static ZoneRecord record(String name, String address, int ttl, OwnerTag mark) {
+    private static ZoneRecord record(String name, String address, int ttl, RecordOwnerComment mark) {
         InetAddress ip = InetAddress.ofLiteral(address);
         return new ZoneRecord(ip.getHostAddress(), new RecordKey(name, RecordType.of(ip)), ip, ttl, false, mark);
     }
@@ -79,15 +79,15 @@ class Rfc2136ZoneTest {
     @Test
     void recordsAreMadeChangedAndRemovedTogetherWithTheirMarks() throws Exception {
         Rfc2136Zone zone = zone();
-        ZoneRecord own = record("*.wild.example.org", "203.0.113.5", 60, OwnerTag.of("node1"));
-        ZoneRecord six = record("*.wild.example.org", "2001:db8::5", 60, OwnerTag.of("node1"));
-        ZoneRecord other = record("*.wild.example.org", "203.0.113.6", 60, OwnerTag.of("node2"));
+        ZoneRecord own = record("*.wild.example.org", "203.0.113.5", 60, RecordOwnerComment.of("node1"));
+        ZoneRecord six = record("*.wild.example.org", "2001:db8::5", 60, RecordOwnerComment.of("node1"));
+        ZoneRecord other = record("*.wild.example.org", "203.0.113.6", 60, RecordOwnerComment.of("node2"));
         create(zone, own);
         create(zone, six);
         create(zone, other);
         List<ZoneRecord> three = zone.records(List.of("*.wild.example.org"));
         ZoneRecord leaving = record(
-                "*.wild.example.org", "203.0.113.5", 60, OwnerTag.of("node1").leaving(true));
+                "*.wild.example.org", "203.0.113.5", 60, RecordOwnerComment.of("node1").leaving(true));
         zone.apply(new ZoneChange.Update(own, leaving, Purpose.ANNOUNCE, "test"));
         List<ZoneRecord> announced = zone.records(List.of("*.wild.example.org"));
         zone.apply(new ZoneChange.Delete(leaving, Purpose.WITHDRAW, "test"));
@@ -100,8 +100,8 @@ class Rfc2136ZoneTest {
     @Test
     void anAddressAndATtlAreChangedInOneUpdate() throws Exception {
         Rfc2136Zone zone = zone();
-        ZoneRecord before = record("move.example.org", "203.0.113.5", 60, OwnerTag.of("node1"));
-        ZoneRecord after = record("move.example.org", "203.0.113.9", 120, OwnerTag.of("node1"));
+        ZoneRecord before = record("move.example.org", "203.0.113.5", 60, RecordOwnerComment.of("node1"));
+        ZoneRecord after = record("move.example.org", "203.0.113.9", 120, RecordOwnerComment.of("node1"));
         create(zone, before);
         zone.records(List.of("move.example.org"));
         zone.apply(new ZoneChange.Update(before, after, Purpose.CORRECT, "test"));
@@ -113,8 +113,8 @@ class Rfc2136ZoneTest {
     void ofTwoThatChangeWhatBothHaveReadOneMeetsAConflict() throws Exception {
         Rfc2136Zone one = zone();
         Rfc2136Zone two = zone();
-        ZoneRecord mine = record("race.example.org", "203.0.113.1", 60, OwnerTag.of("node1"));
-        ZoneRecord yours = record("race.example.org", "203.0.113.2", 60, OwnerTag.of("node2"));
+        ZoneRecord mine = record("race.example.org", "203.0.113.1", 60, RecordOwnerComment.of("node1"));
+        ZoneRecord yours = record("race.example.org", "203.0.113.2", 60, RecordOwnerComment.of("node2"));
         create(one, mine);
         create(one, yours);
         List<ZoneRecord> seen = one.records(List.of("race.example.org"));
@@ -131,10 +131,10 @@ class Rfc2136ZoneTest {
     @Test
     void whatAWildcardAnswersForANameIsNotItsOwn() throws Exception {
         Rfc2136Zone zone = zone();
-        create(zone, record("*.star.example.org", "203.0.113.5", 60, OwnerTag.of("node1")));
+        create(zone, record("*.star.example.org", "203.0.113.5", 60, RecordOwnerComment.of("node1")));
 
         assertThat(zone.records(List.of("www.star.example.org"))).isEmpty();
-        create(zone, record("www.star.example.org", "203.0.113.5", 60, OwnerTag.of("node1")));
+        create(zone, record("www.star.example.org", "203.0.113.5", 60, RecordOwnerComment.of("node1")));
         assertThat(zone.records(List.of("www.star.example.org"))).hasSize(1);
     }
 
@@ -142,7 +142,7 @@ class Rfc2136ZoneTest {
     void withoutTheKeyNothingIsTakenAndTheServersWordIsTold() throws Exception {
         Rfc2136Zone zone = zone(Optional.empty());
         zone.records(List.of("nokey.example.org"));
-        ZoneRecord record = record("nokey.example.org", "203.0.113.5", 60, OwnerTag.of("node1"));
+        ZoneRecord record = record("nokey.example.org", "203.0.113.5", 60, RecordOwnerComment.of("node1"));
 
         ZoneException refused = catchThrowableOfType(
                 ZoneException.class, () -> zone.apply(new ZoneChange.Create(record, Purpose.PUBLISH, "test")));
@@ -192,7 +192,7 @@ class Rfc2136ZoneTest {
     @ParameterizedTest
     @ValueSource(strings = {"www.spf.example.org", "*.spf.example.org", "www.parked.example.org"})
     void aWildcardOfAnotherTypeIsNotInTheWay(String name) throws Exception {
-        ZoneRecord own = record(name, "203.0.113.5", 300, OwnerTag.of("node1"));
+        ZoneRecord own = record(name, "203.0.113.5", 300, RecordOwnerComment.of("node1"));
 
         create(zone(), own);
 
@@ -226,7 +226,7 @@ class Rfc2136ZoneTest {
     @Test
     void aNameGetsNoRecordUntilOneOfItsOwnIsAdoptedAndThenKeepsItsTtl() throws Exception {
         String name = "kept.example.org";
-        create(zone(), record(name, "203.0.113.1", 3600, OwnerTag.NONE));
+        create(zone(), record(name, "203.0.113.1", 3600, RecordOwnerComment.NONE));
 
         List<DnsStatus.OfSet> before = settle(name, "node2", "203.0.113.2");
         settle(name, "node1", "203.0.113.1");

@@ -32,8 +32,8 @@ class DesiredStateTest {
     private static final ServiceName REDIS = new ServiceName("redis");
     private static final Backend OWN = TestBackends.local("redis", "node1", 6_379);
     private static final Backend PEER = TestBackends.peer("redis", "node2", 6_379);
-    private static final RegistryToHaproxyMapping BINDING =
-            new RegistryToHaproxyMapping(Map.of(REDIS, "redis"), Map.of());
+    private static final ServiceToHaproxyMapping BINDING =
+            new ServiceToHaproxyMapping(Map.of(REDIS, "redis"), Map.of());
 
     private final Map<ServerRef, ServerState> actual = new LinkedHashMap<>();
 
@@ -72,7 +72,7 @@ class DesiredStateTest {
                                 false)));
     }
 
-    private DesiredState desired(Plan plan, RegistryToHaproxyMapping binding, Set<ServerRef> backups) {
+    private DesiredState desired(Plan plan, ServiceToHaproxyMapping binding, Set<ServerRef> backups) {
         ActualState state = new ActualState(new WorkerInfo(1, "3.2", 1), actual, Map.of(), Map.of());
         return DesiredState.of(
                 plan,
@@ -172,7 +172,7 @@ class DesiredStateTest {
     void whatIsBoundGoesByItsNameInHaproxy() {
         ServerRef cache = new ServerRef("redis", "cache");
         found("redis", "cache");
-        RegistryToHaproxyMapping bound = new RegistryToHaproxyMapping(Map.of(REDIS, "redis"), Map.of(PEER.id(), cache));
+        ServiceToHaproxyMapping bound = new ServiceToHaproxyMapping(Map.of(REDIS, "redis"), Map.of(PEER.id(), cache));
 
         assertThat(desired(plan(false, PEER), bound, Set.of()).byRef()).containsOnlyKeys(cache);
         assertThat(desired(plan(false, PEER), BINDING, Set.of()).byRef()).containsOnlyKeys(ref("redis", PEER));
@@ -206,8 +206,8 @@ class DesiredStateTest {
         Backend written = TestBackends.peer("redis", "10.0.0.1", 6_379);
         ServerRef ref = new ServerRef("redis", "by-hand");
         InetAddress moved = InetAddress.ofLiteral("10.0.0.2");
-        RegistryToHaproxyMapping binding =
-                new RegistryToHaproxyMapping(Map.of(REDIS, "redis"), Map.of(written.id(), ref));
+        ServiceToHaproxyMapping binding =
+                new ServiceToHaproxyMapping(Map.of(REDIS, "redis"), Map.of(written.id(), ref));
 
         actual.put(
                 ref,
@@ -241,8 +241,8 @@ class DesiredStateTest {
     void aServerThatSpeaksTlsIsAmongThoseThatAreReachedByAUrl() {
         Plan plan =
                 Plans.service("site").http().ready("node1", 80).tls("edge.org").plan();
-        RegistryToHaproxyMapping binding =
-                new RegistryToHaproxyMapping(Map.of(new ServiceName("site"), "site"), Map.of());
+        ServiceToHaproxyMapping binding =
+                new ServiceToHaproxyMapping(Map.of(new ServiceName("site"), "site"), Map.of());
 
         found("site", "by-hand");
         assertThat(desired(plan, binding, Set.of()).pools().getFirst().servers())
@@ -273,7 +273,7 @@ class DesiredStateTest {
                         new ServicePlan(TestBackends.service(PEER), List.of(), Optional.empty(), Map.of(), false)));
 
         assertThat(pools(empty)).isEmpty();
-        assertThat(desired(plan(false, PEER), RegistryToHaproxyMapping.NONE, Set.of())
+        assertThat(desired(plan(false, PEER), ServiceToHaproxyMapping.NONE, Set.of())
                         .pools())
                 .isEmpty();
     }

@@ -65,7 +65,7 @@ class HaproxyConfigLocatorTest {
     }
 
     private HaproxyConfigLocator files(Optional<Path> named, List<Path> outputs) {
-        return new HaproxyConfigLocator(named, outputs, new HaproxyArguments(directory.resolve("proc")));
+        return new HaproxyConfigLocator(named, outputs, new HaproxyCommandLineReader(directory.resolve("proc")));
     }
 
     private Path written(String name, String text) throws IOException {

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
-import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
@@ -56,7 +56,7 @@ class CopiedChecksTest {
     void startEngine() throws Exception {
         tls = new TestingCertificates().server("good");
         ProbeSettings settings =
-                new ProbeSettings(64, "outrider", () -> tls, _ -> true, new NodeName("here"), AllowedAddressPolicy.ANY);
+                new ProbeSettings(64, "outrider", () -> tls, _ -> true, new NodeName("here"), OutboundAddressPolicy.ANY);
         engine = ProbeEngine.start(settings, (_, _) -> Duration.ofHours(1), _ -> {});
         started.add(engine::close);
     }

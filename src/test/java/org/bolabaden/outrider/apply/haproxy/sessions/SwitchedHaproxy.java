@@ -20,7 +20,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
-import org.bolabaden.outrider.apply.haproxy.sync.PreviousRunOverrides;
+import org.bolabaden.outrider.apply.haproxy.sync.ServerOverridesBeforeRestart;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.observe.Event;
@@ -60,7 +60,7 @@ final class SwitchedHaproxy implements AutoCloseable {
         applier = new HaproxyPlanApplier(
                 new RuntimeSocket(relay.address()),
                 new HaproxyConfigLocator(Optional.empty(), List.of()),
-                PreviousRunOverrides.NONE,
+                ServerOverridesBeforeRestart.NONE,
                 events::add,
                 listener,
                 found -> 0,

@@ -48,7 +48,7 @@ public final class DrivenHaproxy implements AutoCloseable {
                 drifts.addAndGet(settings);
             }
         };
-        PreviousRunOverrides earlier = new PreviousRunOverrides(Optional.empty(), upgraded, false);
+        ServerOverridesBeforeRestart earlier = new ServerOverridesBeforeRestart(Optional.empty(), upgraded, false);
         applier = applier(haproxy.runtime(), earlier, events::add, listener, meeting, new ClockAndSleeper() {
             @Override
             public long nanos() {
@@ -69,12 +69,12 @@ public final class DrivenHaproxy implements AutoCloseable {
             EventSink events,
             ReconcileMetricsListener listener,
             HaproxyPlanApplier.FirstMeeting meeting) {
-        return applier(socket, PreviousRunOverrides.NONE, events, listener, meeting, ClockAndSleeper.SYSTEM);
+        return applier(socket, ServerOverridesBeforeRestart.NONE, events, listener, meeting, ClockAndSleeper.SYSTEM);
     }
 
     static HaproxyPlanApplier applier(
             RuntimeSocket socket,
-            PreviousRunOverrides earlier,
+            ServerOverridesBeforeRestart earlier,
             EventSink events,
             ReconcileMetricsListener listener,
             HaproxyPlanApplier.FirstMeeting meeting,
@@ -86,7 +86,7 @@ public final class DrivenHaproxy implements AutoCloseable {
                 events,
                 listener,
                 meeting,
-                SinglePrimaryChangeListener.NONE,
+                PrimaryFailoverListener.NONE,
                 ticks);
     }
 

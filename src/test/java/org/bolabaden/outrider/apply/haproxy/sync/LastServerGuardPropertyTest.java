@@ -18,8 +18,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
-import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
-import org.bolabaden.outrider.apply.haproxy.desired.ServerMatcher;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMatcher;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
@@ -96,11 +96,11 @@ class LastServerGuardPropertyTest {
 
         for (int round = 0; round < 3; round++) {
             ActualState now = model.state();
-            RegistryToHaproxyMapping binding = ServerMatcher.bind(
+            ServiceToHaproxyMapping binding = ServiceToHaproxyMatcher.bind(
                     List.of(TestBackends.service(backends)),
-                    ServerMatcher::literal,
+                    ServiceToHaproxyMatcher::literal,
                     now,
-                    RegistryToHaproxyMapping.NONE);
+                    ServiceToHaproxyMapping.NONE);
             ServerDiff.difference(
                             DesiredState.of(
                                     plan,

@@ -73,7 +73,7 @@ class OwnChangesHaproxyTest {
     private void startApplier() {
         applier = DrivenHaproxy.applier(
                 haproxy.runtime(),
-                PreviousRunOverrides.in(state, false, event -> {}),
+                ServerOverridesBeforeRestart.in(state, false, event -> {}),
                 event -> {},
                 listener,
                 found -> 0,
@@ -99,7 +99,7 @@ class OwnChangesHaproxyTest {
 
     private void apply(Plans plans) {
         applier.submit(plans.plan(++sequence));
-        eventually(() -> assertThat(applier.proven().map(AppliedPlan::sequence)).contains(sequence));
+        eventually(() -> assertThat(applier.proven().map(WorkerSyncConfirmation::sequence)).contains(sequence));
     }
 
     private List<String> serving() {
@@ -301,7 +301,7 @@ class OwnChangesHaproxyTest {
         version = recent;
         start("no-check", "set server pool/one health down", "set server pool/two health down");
 
-        try (DeadMansSwitch atOurEnd = new DeadMansSwitch(haproxy.runtime(), ClockAndSleeper.SYSTEM)) {
+        try (UndoOnExitCommands atOurEnd = new UndoOnExitCommands(haproxy.runtime(), ClockAndSleeper.SYSTEM)) {
             for (String name : List.of("one", "two", "one", "two")) {
                 List<Command> commands = List.of(new Command.HealthUp(new ServerRef(POOL, name)));
                 await().atMost(Duration.ofMinutes(1))
@@ -334,7 +334,7 @@ class OwnChangesHaproxyTest {
         haproxy.restart();
         List<Command> commands = List.of(new Command.HealthUp(new ServerRef(POOL, "one")));
 
-        try (DeadMansSwitch atOurEnd = new DeadMansSwitch(haproxy.runtime(), ClockAndSleeper.SYSTEM)) {
+        try (UndoOnExitCommands atOurEnd = new UndoOnExitCommands(haproxy.runtime(), ClockAndSleeper.SYSTEM)) {
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> atOurEnd.leave(commands, haproxy.read()).isEmpty() == left);
 
@@ -357,10 +357,10 @@ class OwnChangesHaproxyTest {
         HaproxyReconciler sync = new HaproxyReconciler(
                 haproxy.runtime(),
                 new HaproxyConfigLocator(Optional.empty(), List.of()),
-                PreviousRunOverrides.NONE,
+                ServerOverridesBeforeRestart.NONE,
                 event -> {},
                 killed,
-                SinglePrimaryChangeListener.NONE,
+                PrimaryFailoverListener.NONE,
                 ClockAndSleeper.SYSTEM);
 
         assertThatThrownBy(() -> sync.converge(

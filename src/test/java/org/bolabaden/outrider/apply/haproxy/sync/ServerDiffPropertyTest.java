@@ -18,8 +18,8 @@ import net.jqwik.api.Provide;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
-import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
-import org.bolabaden.outrider.apply.haproxy.desired.ServerMatcher;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMatcher;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
@@ -178,8 +178,8 @@ class ServerDiffPropertyTest {
         List<Service> services = plan.services().values().stream()
                 .map(service -> service.service())
                 .toList();
-        RegistryToHaproxyMapping binding =
-                ServerMatcher.bind(services, ServerMatcher::literal, actual, RegistryToHaproxyMapping.NONE);
+        ServiceToHaproxyMapping binding =
+                ServiceToHaproxyMatcher.bind(services, ServiceToHaproxyMatcher::literal, actual, ServiceToHaproxyMapping.NONE);
         return ServerDiff.difference(
                 DesiredState.of(
                         plan,

@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
-import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
-import org.bolabaden.outrider.apply.haproxy.desired.ServerMatcher;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMatcher;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -128,7 +128,7 @@ class ServersInRotationTest {
         ServicePlan site = TWO.services().values().iterator().next();
 
         BackendsReceivingTraffic.Served gone =
-                new ServersInRotation(Optional.empty(), RegistryToHaproxyMapping.NONE, true).served(site);
+                new ServersInRotation(Optional.empty(), ServiceToHaproxyMapping.NONE, true).served(site);
 
         assertThat(site.servers())
                 .noneMatch(gone::serving)
@@ -161,7 +161,7 @@ class ServersInRotationTest {
                 plan.services().values().stream().map(ServicePlan::service).toList();
         return new ServersInRotation(
                 Optional.of(now),
-                ServerMatcher.bind(services, ServerMatcher::literal, now, RegistryToHaproxyMapping.NONE),
+                ServiceToHaproxyMatcher.bind(services, ServiceToHaproxyMatcher::literal, now, ServiceToHaproxyMapping.NONE),
                 true);
     }
 

@@ -88,7 +88,7 @@ public final class SimulatedDriver {
         applier = new HaproxyPlanApplier(
                 socket,
                 new HaproxyConfigLocator(Optional.of(around.configuration()), List.of(around.configuration())),
-                PreviousRunOverrides.NONE,
+                ServerOverridesBeforeRestart.NONE,
                 around.events(),
                 ReconcileMetricsListener.NONE,
                 meeting,
@@ -148,7 +148,7 @@ public final class SimulatedDriver {
     }
 
     /** Which plan is proven on which worker; empty: none. */
-    public Optional<AppliedPlan> proven() {
+    public Optional<WorkerSyncConfirmation> proven() {
         return applier.proven();
     }
 

@@ -44,7 +44,7 @@ final class SteppedSync implements AutoCloseable {
         sync = new HaproxyReconciler(
                 new RuntimeSocket(haproxy.socket(), Duration.ofMinutes(1)),
                 new HaproxyConfigLocator(Optional.of(haproxy.file()), List.of()),
-                PreviousRunOverrides.in(Files.createDirectories(directory.resolve(state)), false, _ -> {}),
+                ServerOverridesBeforeRestart.in(Files.createDirectories(directory.resolve(state)), false, _ -> {}),
                 _ -> {},
                 new ReconcileMetricsListener() {
                     @Override
@@ -54,7 +54,7 @@ final class SteppedSync implements AutoCloseable {
                         once.run();
                     }
                 },
-                SinglePrimaryChangeListener.NONE,
+                PrimaryFailoverListener.NONE,
                 new ClockAndSleeper() {
                     @Override
                     public long nanos() {

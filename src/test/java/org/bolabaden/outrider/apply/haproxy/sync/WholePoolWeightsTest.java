@@ -85,7 +85,7 @@ class WholePoolWeightsTest {
     void aWeightThatHaproxySetAfterOurTimeoutIsOurs() throws IOException {
         startWithASlowServer(HaproxyVersion.V2_6);
         OutriderOverrideTracker changes = new OutriderOverrideTracker(false);
-        UntrackedOverrideDetector returning = new UntrackedOverrideDetector(changes);
+        LeftoverServerOverrideDetector returning = new LeftoverServerOverrideDetector(changes);
         ServerRef first = new ServerRef("pool", "one");
 
         returning.unanswered(List.of(new Command.SetWeight(first, new Weight(36))));

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
-import org.bolabaden.outrider.apply.haproxy.sync.SharedHaproxyPoll;
+import org.bolabaden.outrider.apply.haproxy.sync.CombinedStateAndStatsPoll;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -129,7 +129,7 @@ class PassiveChecksTest {
     @EnumSource
     void ofManyServersOnlyThoseWithTrafficAreReadAgain(HaproxyVersion version) throws Exception {
         EchoServer echo = opened(new EchoServer("echo"));
-        String[] quiet = IntStream.rangeClosed(0, SharedHaproxyPoll.FEW_SERVERS)
+        String[] quiet = IntStream.rangeClosed(0, CombinedStateAndStatsPoll.FEW_SERVERS)
                 .mapToObj(number -> "server s" + number + " 127.0.0.1:1")
                 .toArray(String[]::new);
         haproxy = opened(HaproxyProcess.of(version)
@@ -151,9 +151,9 @@ class PassiveChecksTest {
         assertThat(reader.read(servers).get(WEB + "/echo").sessionsTotal()).isOne();
         assertThat(reader.read(servers).get("quiet/s0")).isSameAs(first);
 
-        SharedHaproxyPoll shared = new SharedHaproxyPoll(() -> {});
+        CombinedStateAndStatsPoll shared = new CombinedStateAndStatsPoll(() -> {});
         shared.order(0);
-        SharedHaproxyPoll.Order order = shared.dueBy(0).orElseThrow();
+        CombinedStateAndStatsPoll.Order order = shared.dueBy(0).orElseThrow();
         Awaitility.await().untilAsserted(() -> assertThat(reader.readFor(order)).isEqualTo(counters()));
         assertThat(ActualState.of(shared.collect().orElseThrow().tables()).servers())
                 .hasSize(servers.size());

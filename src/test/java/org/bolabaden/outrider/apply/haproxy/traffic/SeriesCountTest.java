@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.Plans;
-import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.apply.haproxy.sync.HaproxyStats;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.verdicts.BusyBackendChecks;
+import org.bolabaden.outrider.health.verdicts.BusyOrDeadProber;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
@@ -80,7 +80,7 @@ class SeriesCountTest {
                 change -> {},
                 new NobodyElsewhere(),
                 ReducedCheckFrequencyPolicy.CLOSE,
-                BusyBackendChecks.NONE);
+                BusyOrDeadProber.NONE);
         board.replace(plan.services().values().stream()
                 .flatMap(service -> service.servers().stream().map(ServerPlan::backend))
                 .toList());
@@ -134,7 +134,7 @@ class SeriesCountTest {
         WorkerInfo worker = WorkerInfo.parse("Name: HAProxy\nVersion: 2.6.12\nPid: 7\n");
         return new HaproxyStats(
                 new ActualState(worker, Map.of(), ofServers, ofBackends),
-                new RegistryToHaproxyMapping(backends, servers),
+                new ServiceToHaproxyMapping(backends, servers),
                 0);
     }
 }

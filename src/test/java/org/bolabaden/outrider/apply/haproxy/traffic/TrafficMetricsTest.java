@@ -20,7 +20,7 @@ import org.bolabaden.outrider.apply.haproxy.EchoServer;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
-import org.bolabaden.outrider.apply.haproxy.desired.RegistryToHaproxyMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.TrafficTotals;
@@ -266,8 +266,8 @@ class TrafficMetricsTest {
                     web:edge,BACKEND,0,1,9,1,1,UP,1,1,http,20
                     web:local,BACKEND,0,1,9,0,1,UP,1,1,http,40
                     """));
-        RegistryToHaproxyMapping binding =
-                new RegistryToHaproxyMapping(Map.of(new ServiceName("web"), "web"), Map.of());
+        ServiceToHaproxyMapping binding =
+                new ServiceToHaproxyMapping(Map.of(new ServiceName("web"), "web"), Map.of());
 
         String written = written(new TrafficMetrics(
                 () -> Optional.of(new HaproxyStats(state, binding, 0)),
@@ -292,8 +292,8 @@ class TrafficMetricsTest {
                 Map.of(),
                 Map.of(),
                 backends("# pxname,svname,stot,type,status,weight,bck\nweb,BACKEND,9,1,UP,1,1\n"));
-        RegistryToHaproxyMapping binding =
-                new RegistryToHaproxyMapping(Map.of(new ServiceName("web"), "web"), Map.of());
+        ServiceToHaproxyMapping binding =
+                new ServiceToHaproxyMapping(Map.of(new ServiceName("web"), "web"), Map.of());
 
         assertThat(written(new TrafficMetrics(
                         () -> Optional.of(new HaproxyStats(state, binding, 0)),

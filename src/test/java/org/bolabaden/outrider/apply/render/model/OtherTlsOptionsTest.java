@@ -9,7 +9,7 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
-import org.bolabaden.outrider.config.registry.routes.TrustedForwardingSecrets;
+import org.bolabaden.outrider.config.registry.routes.TrustedNodeToNodeRequestSecrets;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
@@ -36,7 +36,7 @@ class OtherTlsOptionsTest {
                     List.of(),
                     "",
                     TraefikEntryPointNames.UNKNOWN,
-                    TrustedForwardingSecrets.NONE),
+                    TrustedNodeToNodeRequestSecrets.NONE),
             PlannedRouting.NONE);
     private static final NodeSettings.Traefik INHERITING = new NodeSettings.Traefik(
             Optional.of("websecure"),

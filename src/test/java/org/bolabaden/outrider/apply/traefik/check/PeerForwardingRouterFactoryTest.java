@@ -34,7 +34,7 @@ class PeerForwardingRouterFactoryTest {
                         .problems(List.of(new CandidateConfigFile(template, Path.of("nowhere", ".x"), text))))
                 .as(text)
                 .isEmpty();
-        return TraefikYamlReader.read(text, new FileFindings(template.output()))
+        return TraefikYamlReader.read(text, new ConfigFileProblems(template.output()))
                 .flatMap(root -> root.table("http"))
                 .orElseThrow();
     }

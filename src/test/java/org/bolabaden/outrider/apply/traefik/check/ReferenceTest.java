@@ -41,7 +41,7 @@ class ReferenceTest {
     }
 
     private static List<String> ours(List<String> text) {
-        FileFindings findings = new FileFindings(Path.of("reference.yaml"));
+        ConfigFileProblems findings = new ConfigFileProblems(Path.of("reference.yaml"));
         TraefikYamlReader.read(String.join("\n", text), findings)
                 .ifPresent(root -> ValueTypeCheck.check(root, TraefikVersionAndSyntax.USUAL.version(), findings));
         return findings.lines();

@@ -34,7 +34,7 @@ class TemplateTest {
         assertThat(new DynamicConfigurationCheck()
                         .problems(List.of(new CandidateConfigFile(template, Path.of("nowhere", ".x"), text))))
                 .isEmpty();
-        FileFindings findings = new FileFindings(template.output());
+        ConfigFileProblems findings = new ConfigFileProblems(template.output());
         return TraefikYamlReader.read(text, findings)
                 .flatMap(root -> root.table("http"))
                 .orElseThrow();

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.cli.importing.ImportSourcesTest;
+import org.bolabaden.outrider.cli.importing.ClassifiedImportFilesTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,7 +18,7 @@ class HaproxyImportTest {
     private static final String BACKENDS = "backend shop\n server one shop:80\nbackend api\n server one api:80\n";
 
     private static String imported(String text) throws Exception {
-        return ImportSourcesTest.imported(Path.of("haproxy.cfg"), text.getBytes(StandardCharsets.UTF_8));
+        return ClassifiedImportFilesTest.imported(Path.of("haproxy.cfg"), text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String site(String... lines) throws Exception {

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.cli.importing.ImportSources;
-import org.bolabaden.outrider.cli.importing.ImportSourcesTest;
+import org.bolabaden.outrider.cli.importing.ClassifiedImportFiles;
+import org.bolabaden.outrider.cli.importing.ClassifiedImportFilesTest;
 import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
@@ -154,14 +154,14 @@ class HaproxyUnknownLinesTest {
         SourceFile second = SourceFile.of(
                 Path.of("b.cfg"), FILE.substring(FILE.indexOf("listen mail")).getBytes(StandardCharsets.UTF_8));
         String text =
-                ServicesYamlWriter.of(ImportSources.read(List.of(first, second)).found(), Registry.EMPTY);
+                ServicesYamlWriter.of(ClassifiedImportFiles.read(List.of(first, second)).found(), Registry.EMPTY);
 
         assertThat(closed(text)).isEqualTo("mail");
         assertThat(text).contains("line 1 (defaults of another file)");
     }
 
     private static String imported(String text) throws Exception {
-        return ImportSourcesTest.imported(Path.of("haproxy.cfg"), text.getBytes(StandardCharsets.UTF_8));
+        return ClassifiedImportFilesTest.imported(Path.of("haproxy.cfg"), text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** The servers whose services are closed. */

@@ -14,19 +14,19 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.distribution.replication.ListedFleet.Planted;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.LocallyKnownNodeAddresses;
+import org.bolabaden.outrider.config.registry.ObservedFleetMembership;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.running.RegistryChangeGuard;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
-import org.bolabaden.outrider.config.registry.running.RegistryReloadStage;
+import org.bolabaden.outrider.config.registry.running.RegistryReloader;
 import org.bolabaden.outrider.config.registry.running.SuspiciousRegistryChange;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.peers.CallingPeerInfo;
+import org.bolabaden.outrider.fleet.peers.PeerRequestSender;
 import org.bolabaden.outrider.fleet.peers.Membership;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.PeerAdmission;
@@ -58,7 +58,7 @@ final class ListedNode implements ReplicationPeers {
     private boolean running;
     private Peers peers;
     private Membership membership;
-    private RegistryReloadStage registry;
+    private RegistryReloader registry;
     private RegistryReplicationStage editions;
 
     ListedNode(ListedFleet fleet, Path directory, String name, String address, String services) throws IOException {
@@ -86,13 +86,13 @@ final class ListedNode implements ReplicationPeers {
             LocalRegistryReplica replica = new LocalRegistryReplica(files, state);
             RegistryChangeGuard guard = earlier || fleet.has(Planted.NOTHING_IS_HELD)
                     ? RegistryChangeGuard.NONE
-                    : new HarmfulEditGuard(replica, () -> true, membership::known);
-            registry = new RegistryReloadStage(
+                    : new HarmfulRegistryEditGuard(replica, () -> true, membership::known);
+            registry = new RegistryReloader(
                     files,
                     new RegistryHistory(files, state, events::add),
                     fleet::now,
                     events::add,
-                    new RegistryReloadStage.Start(settings, Optional.empty(), false, guard),
+                    new RegistryReloader.Start(settings, Optional.empty(), false, guard),
                     Runnable::run);
             editions = new RegistryReplicationStage(
                     files, replica, registry, () -> true, this, write -> reload(write.getAsBoolean()), events::add);
@@ -165,7 +165,7 @@ final class ListedNode implements ReplicationPeers {
     }
 
     private PeerAdmission admissionAt(ListedNode asked) {
-        PeerAdmission admission = asked.membership.admit(CallingPeerInfo.read(
+        PeerAdmission admission = asked.membership.admit(PeerRequestSender.read(
                 earlier ? null : membership.header(editions.edition(), true), callsFrom.orElse(address)));
         return asked.earlier || fleet.has(Planted.EVERY_CALLER_IS_ADMITTED) ? PeerAdmission.LISTED : admission;
     }
@@ -200,13 +200,13 @@ final class ListedNode implements ReplicationPeers {
     }
 
     @Override
-    public LocallyKnownNodeAddresses known() {
-        return earlier ? LocallyKnownNodeAddresses.NONE : membership.known();
+    public ObservedFleetMembership known() {
+        return earlier ? ObservedFleetMembership.NONE : membership.known();
     }
 
     @Override
     public String fetchEdition(NodeName peer) throws IOException {
-        CallingPeerInfo call = membership.fetchable().get(peer);
+        PeerRequestSender call = membership.fetchable().get(peer);
         ListedNode asked = fleet.reached(
                         this, call == null ? peers.of(peer).orElseThrow().url().getHost() : call.source())
                 .orElseThrow(() -> new IOException("no answer"));

@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.bolabaden.outrider.config.distribution.replication.ListedFleet.Planted;
-import org.bolabaden.outrider.config.registry.edit.NodeReferences;
+import org.bolabaden.outrider.config.registry.edit.NodeEntriesYamlEditor;
 import org.bolabaden.outrider.config.registry.edit.RegistryEdit;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.peers.CallingPeerInfo;
+import org.bolabaden.outrider.fleet.peers.PeerRequestSender;
 import org.bolabaden.outrider.fleet.peers.PeerAdmission;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +39,7 @@ class NodeListEditsTest {
 
     private void erase(int on, int node) throws IOException, ConfigurationException, InterruptedException {
         RegistryEdit edit = new RegistryEdit(fleet.node(on).files);
-        edit.change((_, text) -> new NodeReferences("node" + node, Optional.of("10.8.0." + node)).erasedFrom(text));
+        edit.change((_, text) -> new NodeEntriesYamlEditor("node" + node, Optional.of("10.8.0." + node)).erasedFrom(text));
         edit.write();
         fleet.node(on).reload(false);
         fleet.settle();
@@ -181,11 +181,11 @@ class NodeListEditsTest {
         fleetOf(3);
         erase(1, 3);
 
-        assertThat(fleet.node(2).membership().admit(CallingPeerInfo.read(null, "10.8.0.3")))
+        assertThat(fleet.node(2).membership().admit(PeerRequestSender.read(null, "10.8.0.3")))
                 .isEqualTo(PeerAdmission.REMOVED);
-        assertThat(fleet.node(2).membership().admit(CallingPeerInfo.read(null, "192.0.2.1")))
+        assertThat(fleet.node(2).membership().admit(PeerRequestSender.read(null, "192.0.2.1")))
                 .isEqualTo(PeerAdmission.LISTED);
-        assertThat(fleet.node(2).membership().admit(CallingPeerInfo.read("node9 9180 - serving", "10.8.0.9")))
+        assertThat(fleet.node(2).membership().admit(PeerRequestSender.read("node9 9180 - serving", "10.8.0.9")))
                 .isEqualTo(PeerAdmission.UNLISTED);
     }
 
@@ -196,9 +196,9 @@ class NodeListEditsTest {
         fleet.node(2).start();
         save(2, fleet.whole.replace("0.2}", "0.22}"));
 
-        assertThat(fleet.node(1).membership().admit(CallingPeerInfo.read("node2 9180 - serving", "10.8.0.2")))
+        assertThat(fleet.node(1).membership().admit(PeerRequestSender.read("node2 9180 - serving", "10.8.0.2")))
                 .isEqualTo(PeerAdmission.REMOVED);
-        assertThat(fleet.node(1).membership().admit(CallingPeerInfo.read("node2 9180 - serving", "10.8.0.22")))
+        assertThat(fleet.node(1).membership().admit(PeerRequestSender.read("node2 9180 - serving", "10.8.0.22")))
                 .isEqualTo(PeerAdmission.LISTED);
     }
 

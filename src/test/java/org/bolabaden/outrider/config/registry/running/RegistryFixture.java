@@ -23,7 +23,7 @@ final class RegistryFixture {
     Instant now = Instant.parse("2026-01-31T12:00:00Z");
 
     private final ConfigurationDirectory files;
-    private Optional<RegistryReloadStage> stage = Optional.empty();
+    private Optional<RegistryReloader> stage = Optional.empty();
 
     RegistryFixture(Path directory) {
         this.directory = directory;
@@ -72,18 +72,18 @@ final class RegistryFixture {
     }
 
     /** A new process on the same directory; events begin anew. */
-    RegistryReloadStage start() throws ConfigurationException {
+    RegistryReloader start() throws ConfigurationException {
         return start(false);
     }
 
-    RegistryReloadStage start(boolean force) throws ConfigurationException {
+    RegistryReloader start(boolean force) throws ConfigurationException {
         events.clear();
-        RegistryReloadStage started = new RegistryReloadStage(
+        RegistryReloader started = new RegistryReloader(
                 files,
                 history(),
                 () -> now,
                 events::add,
-                new RegistryReloadStage.Start(files.settings(), Optional.empty(), force),
+                new RegistryReloader.Start(files.settings(), Optional.empty(), force),
                 Runnable::run);
         stage = Optional.of(started);
         return started;

@@ -20,7 +20,7 @@ class RegistryRollbackTest {
     Path directory;
 
     RegistryFixture fixture;
-    RegistryReloadStage stage;
+    RegistryReloader stage;
 
     @BeforeEach
     void threeRegistriesRanOneAfterTheOther() throws ConfigurationException {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
-import org.bolabaden.outrider.config.registry.load.common.PolicyRestrictedValueSchema;
+import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedValueSchema;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.DictionarySchema;
@@ -206,7 +206,7 @@ class ServicesYamlPermissionsTest {
 
     private static void look(String path, Schema<?> form, Set<String> open) {
         switch (form) {
-            case PolicyRestrictedValueSchema<?> asks -> {}
+            case PermissionCheckedValueSchema<?> asks -> {}
             case PositionAwareSchema<?, ?> located -> look(path, located.form(), open);
             case ListSchema<?> list when list.expected().startsWith("a list of words") -> open.add(path);
             case ListSchema<?> list -> look(path, list.item(), open);

@@ -44,10 +44,10 @@ class MissingRouteGracePeriodTest {
         String rule = "Host(`a.org`)";
         AdvertisedRoute released = Offers.needing(
                 Offers.route("a.org", rule, "websecure-app", 80, at(0)),
-                HeaderForwardingRequirements.unjudged(List.of()));
+                NonProxyProtocolHopConditions.unjudged(List.of()));
         AdvertisedRoute judged = Offers.needing(
                 Offers.route("a.org", rule, "app", 80, at(1)),
-                HeaderForwardingRequirements.of(HeaderForwardingRequirements.Level.ADDRESS, "a plugin", false));
+                NonProxyProtocolHopConditions.of(NonProxyProtocolHopConditions.Level.ADDRESS, "a plugin", false));
 
         assertThat(MissingRouteGracePeriod.NONE
                         .after(

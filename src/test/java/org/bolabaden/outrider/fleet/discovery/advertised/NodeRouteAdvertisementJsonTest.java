@@ -30,8 +30,8 @@ class NodeRouteAdvertisementJsonTest {
 
     @Test
     void needsAndFactsAreReadAsTheyWereWritten() {
-        HeaderForwardingRequirements needs = new HeaderForwardingRequirements(
-                HeaderForwardingRequirements.Level.FORWARDED,
+        NonProxyProtocolHopConditions needs = new NonProxyProtocolHopConditions(
+                NonProxyProtocolHopConditions.Level.FORWARDED,
                 List.of("10.8.0.0/24"),
                 List.of("ab12"),
                 true,
@@ -52,16 +52,16 @@ class NodeRouteAdvertisementJsonTest {
 
     @Test
     void aReleaseThatPassesEverythingOnByHeadersIsNotToldOfRoutesThatNeedTheAddress() {
-        HeaderForwardingRequirements plugin =
-                HeaderForwardingRequirements.of(HeaderForwardingRequirements.Level.ADDRESS, "a plugin", false);
+        NonProxyProtocolHopConditions plugin =
+                NonProxyProtocolHopConditions.of(NonProxyProtocolHopConditions.Level.ADDRESS, "a plugin", false);
         ObjectNode told = written(at(
                 "10.8.0.1",
                 route("open.example.org"),
                 Offers.needing(route("guarded.example.org"), plugin),
                 Offers.needing(
-                        route("repeated.example.org"), HeaderForwardingRequirements.repeating("ab12", "a plugin")),
+                        route("repeated.example.org"), NonProxyProtocolHopConditions.repeating("ab12", "a plugin")),
                 Offers.needing(
-                        route("excused.example.org"), plugin.after(HeaderForwardingRequirements.unjudged(List.of())))));
+                        route("excused.example.org"), plugin.after(NonProxyProtocolHopConditions.unjudged(List.of())))));
 
         assertThat(told.path("routes").findValuesAsText("host"))
                 .containsExactly("open.example.org", "excused.example.org");

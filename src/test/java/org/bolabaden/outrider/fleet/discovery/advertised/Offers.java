@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
-import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
-import org.bolabaden.outrider.fleet.discovery.services.SharedRoutes;
+import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoute;
+import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.gone.GoneServiceLedger;
+import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
@@ -55,12 +55,12 @@ public final class Offers {
                 new HostNameOrWildcard(host),
                 !rule.contains("Path"),
                 Optional.of("/"),
-                InterceptingMiddlewareKind.NONE,
+                AuthMiddlewarePresence.NONE,
                 false,
                 false,
                 Map.of(
                         EntryPointScheme.HTTPS,
-                        new AdvertisedRouter(priority, priority, "", HeaderForwardingRequirements.NONE)),
+                        new AdvertisedRouter(priority, priority, "", NonProxyProtocolHopConditions.NONE)),
                 since,
                 Optional.empty());
     }
@@ -78,16 +78,16 @@ public final class Offers {
         return route.variant(route.mainScheme()).orElseThrow().priority();
     }
 
-    public static HeaderForwardingRequirements needs(AdvertisedRoute route) {
+    public static NonProxyProtocolHopConditions needs(AdvertisedRoute route) {
         return route.variant(route.mainScheme()).orElseThrow().needs();
     }
 
     /** Returns the route with an allow list of these addresses. */
     public static AdvertisedRoute allowing(AdvertisedRoute route, String... addresses) {
-        return needing(route, HeaderForwardingRequirements.NONE.allowing(List.of(addresses)));
+        return needing(route, NonProxyProtocolHopConditions.NONE.allowing(List.of(addresses)));
     }
 
-    public static AdvertisedRoute needing(AdvertisedRoute route, HeaderForwardingRequirements needs) {
+    public static AdvertisedRoute needing(AdvertisedRoute route, NonProxyProtocolHopConditions needs) {
         return route.with(EntryPointScheme.HTTPS, new AdvertisedRouter(priority(route), priority(route), "", needs));
     }
 
@@ -109,11 +109,11 @@ public final class Offers {
      * Returns the offers with the settings of the node's HTTPS entry point, and whether it has a HAProxy for the hop.
      */
     public static NodeRouteAdvertisement telling(
-            NodeRouteAdvertisement said, boolean carries, TraefikForwardingSettings.OfEntryPoint entryPoint) {
+            NodeRouteAdvertisement said, boolean carries, AdvertisedTraefikCapabilities.OfEntryPoint entryPoint) {
         return with(
                 said,
                 said.home(),
-                Optional.of(new TraefikForwardingSettings(
+                Optional.of(new AdvertisedTraefikCapabilities(
                         true,
                         true,
                         carries,
@@ -124,14 +124,14 @@ public final class Offers {
     }
 
     /** An entry point that takes the PROXY protocol from these ranges. */
-    public static TraefikForwardingSettings.OfEntryPoint entryPoint(String... proxyTrusted) {
-        return new TraefikForwardingSettings.OfEntryPoint(List.of(), List.of(proxyTrusted), List.of(), List.of(), "");
+    public static AdvertisedTraefikCapabilities.OfEntryPoint entryPoint(String... proxyTrusted) {
+        return new AdvertisedTraefikCapabilities.OfEntryPoint(List.of(), List.of(proxyTrusted), List.of(), List.of(), "");
     }
 
     private static NodeRouteAdvertisement with(
             NodeRouteAdvertisement said,
             List<NodeRouteAdvertisement.HomeRouter> home,
-            Optional<TraefikForwardingSettings> facts) {
+            Optional<AdvertisedTraefikCapabilities> facts) {
         return new NodeRouteAdvertisement(
                 said.edge(),
                 said.plainEdge(),
@@ -157,14 +157,14 @@ public final class Offers {
     }
 
     /** Returns the shared routes when all nodes are alive and services.yaml is empty. */
-    public static List<SharedRoute> shared(Map<NodeName, NodeRouteAdvertisement> words, Instant now) {
+    public static List<FleetWideRoute> shared(Map<NodeName, NodeRouteAdvertisement> words, Instant now) {
         return shared(words, DeadAndRenamedNodes.ALL_ALIVE, now);
     }
 
-    public static List<SharedRoute> shared(
+    public static List<FleetWideRoute> shared(
             Map<NodeName, NodeRouteAdvertisement> words, DeadAndRenamedNodes nodes, Instant now) {
         HostNameOwners owners = owners(Registry.EMPTY, words, Map.of(), nodes, now);
-        return SharedRoutes.of(owners.routes(), owners.ownership(), Registry.EMPTY)
+        return FleetWideRoutes.of(owners.routes(), owners.ownership(), Registry.EMPTY)
                 .routes();
     }
 
@@ -176,7 +176,7 @@ public final class Offers {
             DeadAndRenamedNodes nodes,
             Instant now) {
         FleetRouteClaims claims = FleetRouteClaims.of(offers, containers);
-        return HostNameOwners.of(files, offers, claims, nodes, GoneServiceLedger.EMPTY, ElectionOutcome.NONE, now);
+        return HostNameOwners.of(files, offers, claims, nodes, FleetGoneServiceNotices.EMPTY, ElectionOutcome.NONE, now);
     }
 
     /** Returns the hop choices as node1 sees them. */

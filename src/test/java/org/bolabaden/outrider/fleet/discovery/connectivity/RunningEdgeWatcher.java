@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.connectivity;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -34,7 +34,7 @@ public final class RunningEdgeWatcher implements AutoCloseable {
             }
         };
         ProbeSettings settings = new ProbeSettings(
-                16, "outrider/test", () -> null, _ -> false, new NodeName("here"), AllowedAddressPolicy.ANY);
+                16, "outrider/test", () -> null, _ -> false, new NodeName("here"), OutboundAddressPolicy.ANY);
         engine = ProbeEngine.start(settings, listener, _ -> {});
     }
 

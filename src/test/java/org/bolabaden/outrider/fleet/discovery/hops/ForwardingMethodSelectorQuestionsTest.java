@@ -20,9 +20,9 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.connectivity.BrokenLinkDetector;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HaproxyForwardingProber;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
@@ -148,13 +148,13 @@ class ForwardingMethodSelectorQuestionsTest {
 
     @Test
     void haproxysPlainHopIsTriedOnlyWithHostsThatAreServedWithoutTls() {
-        Map<EntryPointScheme, TraefikForwardingSettings.OfEntryPoint> entryPoints =
+        Map<EntryPointScheme, AdvertisedTraefikCapabilities.OfEntryPoint> entryPoints =
                 Map.of(EntryPointScheme.HTTP, entryPoint(NODES));
         AdvertisedRoute blog = route("blog.example.org")
-                .with(EntryPointScheme.HTTP, new AdvertisedRouter(9, 9, "", HeaderForwardingRequirements.NONE));
+                .with(EntryPointScheme.HTTP, new AdvertisedRouter(9, 9, "", NonProxyProtocolHopConditions.NONE));
         fleet.has(
                 2,
-                new TraefikForwardingSettings(
+                new AdvertisedTraefikCapabilities(
                         true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),
                 SHOP,
                 blog);

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -34,12 +34,12 @@ class ForwardingMethodSelectorReasonsTest {
         fleet.has(2, entryPoint(NODES), SHOP);
     }
 
-    private NodeHop hop() {
+    private HopToPeerEntryPoint hop() {
         return fleet.choices().to(https(2));
     }
 
     private void goesByHeadersWithoutAlarm(String reason) {
-        assertThat(hop().kind()).isEqualTo(NodeHop.Kind.HEADERS);
+        assertThat(hop().kind()).isEqualTo(HopToPeerEntryPoint.Kind.HEADERS);
         assertThat(hop().reason()).contains(reason);
         assertThat(hop().broken()).isFalse();
     }
@@ -50,7 +50,7 @@ class ForwardingMethodSelectorReasonsTest {
 
         assertThat(hop())
                 .isEqualTo(
-                        new NodeHop(node(2), EntryPointScheme.HTTPS, NodeHop.Kind.PROXY, "", false, Optional.empty()));
+                        new HopToPeerEntryPoint(node(2), EntryPointScheme.HTTPS, HopToPeerEntryPoint.Kind.PROXY, "", false, Optional.empty()));
     }
 
     @Test
@@ -66,7 +66,7 @@ class ForwardingMethodSelectorReasonsTest {
         fleet.proven(2, true, true, true);
         fleet.faults.put(https(2), "HAProxy does not answer");
 
-        assertThat(hop().kind()).isEqualTo(NodeHop.Kind.HEADERS);
+        assertThat(hop().kind()).isEqualTo(HopToPeerEntryPoint.Kind.HEADERS);
         assertThat(hop().reason()).isEqualTo("HAProxy does not answer");
         assertThat(hop().broken()).isTrue();
     }
@@ -81,16 +81,16 @@ class ForwardingMethodSelectorReasonsTest {
 
     @Test
     void aMasqueradeBreaksNothingAtAnEntryPointWithoutRoutes() {
-        Map<EntryPointScheme, TraefikForwardingSettings.OfEntryPoint> entryPoints =
+        Map<EntryPointScheme, AdvertisedTraefikCapabilities.OfEntryPoint> entryPoints =
                 Map.of(EntryPointScheme.HTTPS, entryPoint(NODES), EntryPointScheme.HTTP, entryPoint(NODES));
         fleet.has(
                 2,
-                new TraefikForwardingSettings(
+                new AdvertisedTraefikCapabilities(
                         true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),
                 SHOP);
         fleet.proofs.put(http(2), new HopProbeResult(new Endpoint("10.8.0.2", 80), true, false, false));
 
-        NodeHop plain = fleet.choices().to(http(2));
+        HopToPeerEntryPoint plain = fleet.choices().to(http(2));
 
         assertThat(plain.reason()).contains("masquerades");
         assertThat(plain.broken()).isFalse();
@@ -154,7 +154,7 @@ class ForwardingMethodSelectorReasonsTest {
         fleet.has(3, entryPoint(NODES), SHOP);
         fleet.reachesNode3ByWayOfNode2();
 
-        NodeHop hop = fleet.choices().to(https(3));
+        HopToPeerEntryPoint hop = fleet.choices().to(https(3));
 
         assertThat(hop.detour()).hasValue(node(2));
         assertThat(hop.reason()).startsWith("node2 does not accept the PROXY protocol");

@@ -21,10 +21,10 @@ import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
-import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
@@ -41,8 +41,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ForwardingMethodSelectorTest {
     private static final String SHOP = "shop.example.org";
     private static final String NODES = "10.8.0.0/24";
-    private static final HeaderForwardingRequirements PLUGIN =
-            HeaderForwardingRequirements.of(HeaderForwardingRequirements.Level.ADDRESS, "bans@file is a plugin", false);
+    private static final NonProxyProtocolHopConditions PLUGIN =
+            NonProxyProtocolHopConditions.of(NonProxyProtocolHopConditions.Level.ADDRESS, "bans@file is a plugin", false);
 
     @TempDir
     Path directory;
@@ -164,8 +164,8 @@ class ForwardingMethodSelectorTest {
                 2,
                 Offers.needing(
                         route(SHOP),
-                        HeaderForwardingRequirements.of(
-                                HeaderForwardingRequirements.Level.FORWARDED, "sso@file reads the header", false)));
+                        NonProxyProtocolHopConditions.of(
+                                NonProxyProtocolHopConditions.Level.FORWARDED, "sso@file reads the header", false)));
         proven(2, true, false, false);
         isRefused("masquerades", "never trust the gateway");
 
@@ -177,14 +177,14 @@ class ForwardingMethodSelectorTest {
                 telling(
                         at("10.8.0.1"),
                         true,
-                        new TraefikForwardingSettings.OfEntryPoint(
+                        new AdvertisedTraefikCapabilities.OfEntryPoint(
                                 List.of("0.0.0.0/0"), List.of(), List.of(), List.of(), "")));
         isRefused("trusts X-Forwarded-For from 0.0.0.0/0");
     }
 
     @Test
     void aGuardOfTheOwnersEntryPointHasToStandAtThisNodeToo() throws Exception {
-        has(2, Offers.needing(route(SHOP), HeaderForwardingRequirements.repeating("ab12", "bans@file is a plugin")));
+        has(2, Offers.needing(route(SHOP), NonProxyProtocolHopConditions.repeating("ab12", "bans@file is a plugin")));
         isRefused("does not have the same");
 
         offers.put(
@@ -192,14 +192,14 @@ class ForwardingMethodSelectorTest {
                 telling(
                         at("10.8.0.1"),
                         true,
-                        new TraefikForwardingSettings.OfEntryPoint(
+                        new AdvertisedTraefikCapabilities.OfEntryPoint(
                                 List.of(), List.of(), List.of("ab12"), List.of(), "")));
         assertThat(variant().hopKind()).isEqualTo(RouteForwardingPlan.HopKind.HEADERS);
     }
 
     @Test
     void aHostThatDiffersAtAnInternalEntryPointIsNotSentThere() throws Exception {
-        has(2, Offers.needing(route(SHOP), HeaderForwardingRequirements.NONE.withExactEntryPoint(true)));
+        has(2, Offers.needing(route(SHOP), NonProxyProtocolHopConditions.NONE.withExactEntryPoint(true)));
         proven(2, false, false, false);
         isRefused("does not lead to the entry point websecure");
 

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
@@ -49,16 +49,16 @@ public final class HopChoicesFleet {
     }
 
     /** An entry point that believes X-Forwarded-For from these ranges. */
-    static TraefikForwardingSettings.OfEntryPoint believing(String... ranges) {
-        return new TraefikForwardingSettings.OfEntryPoint(List.of(ranges), List.of(), List.of(), List.of(), "");
+    static AdvertisedTraefikCapabilities.OfEntryPoint believing(String... ranges) {
+        return new AdvertisedTraefikCapabilities.OfEntryPoint(List.of(ranges), List.of(), List.of(), List.of(), "");
     }
 
     /** The node has a HAProxy, that entry point for HTTPS, and these routes. */
-    public void has(int node, TraefikForwardingSettings.OfEntryPoint entryPoint, AdvertisedRoute... routes) {
+    public void has(int node, AdvertisedTraefikCapabilities.OfEntryPoint entryPoint, AdvertisedRoute... routes) {
         offers.put(node(node), telling(at("10.8.0." + node, routes), true, entryPoint));
     }
 
-    public void has(int node, TraefikForwardingSettings facts, AdvertisedRoute... routes) {
+    public void has(int node, AdvertisedTraefikCapabilities facts, AdvertisedRoute... routes) {
         NodeRouteAdvertisement plain = at("10.8.0." + node, routes);
         offers.put(
                 node(node),

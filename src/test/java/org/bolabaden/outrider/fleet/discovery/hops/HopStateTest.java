@@ -17,7 +17,7 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshotFile;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.traefik.PlannedExtraProxyFiles;
+import org.bolabaden.outrider.fleet.traefik.PlannedRouterCaAndDrainFiles;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,7 +77,7 @@ class HopStateTest {
                 Set.of(),
                 Map.of());
         assertThat(NodeCaCertificates.wantedCopy(settings, proven, text))
-                .contains(new PlannedExtraProxyFiles.Authorities(directory.resolve("outrider-nodes.pem"), CERTIFICATE));
+                .contains(new PlannedRouterCaAndDrainFiles.Authorities(directory.resolve("outrider-nodes.pem"), CERTIFICATE));
     }
 
     private NodeSettings withAuthorityFile() throws Exception {

@@ -32,7 +32,7 @@ class NodeAddressTransitionsRestTest {
     @TempDir
     Path directory;
 
-    private NodeAddressTransitions moves = NodeAddressTransitions.NONE;
+    private NodeRenameOrReaddressTracker moves = NodeRenameOrReaddressTracker.NONE;
     private Instant now = NOW;
 
     @BeforeEach

@@ -11,7 +11,7 @@ import org.assertj.core.api.InstanceOfAssertFactories;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
-import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.localroutes.ForwardingSensitiveTraefikSettings;
 import org.bolabaden.outrider.fleet.discovery.localroutes.TraefikForwardingSettingsReader;
@@ -48,7 +48,7 @@ class TraefikForwardingAdviceTest {
             TraefikApi api = TraefikApi.at(URI.create(traefik.apiUrl()));
             TraefikConfig config = new TraefikApiListReader().read(api, api.overview(), List.of());
             EntryPoint web = config.entryPoints().get("web");
-            TraefikForwardingSettings.OfEntryPoint facts = new TraefikForwardingSettings.OfEntryPoint(
+            AdvertisedTraefikCapabilities.OfEntryPoint facts = new AdvertisedTraefikCapabilities.OfEntryPoint(
                     TraefikForwardingSettingsReader.ranges(web.forwardedHeaders()),
                     TraefikForwardingSettingsReader.ranges(web.proxyProtocol()),
                     List.of(),

@@ -6,7 +6,7 @@ import static org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik.H
 
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,14 +45,14 @@ class EntryPointRoutersTest {
     void aGuardedPatternForOtherHostsDoesNotCount() {
         traefik.secure("app", HOST, "service: app").secure("other", "Host(`*.example.net`)", BANNING + "priority: 99");
 
-        assertThat(variant().needs()).isEqualTo(HeaderForwardingRequirements.NONE);
+        assertThat(variant().needs()).isEqualTo(NonProxyProtocolHopConditions.NONE);
     }
 
     @Test
     void aGuardedRouterThatTraefikDoesNotServeDoesNotCount() {
         traefik.secure("app", HOST, "service: app").secure("admin", ADMIN, BANNING + "status: disabled");
 
-        assertThat(variant().needs()).isEqualTo(HeaderForwardingRequirements.NONE);
+        assertThat(variant().needs()).isEqualTo(NonProxyProtocolHopConditions.NONE);
     }
 
     @Test

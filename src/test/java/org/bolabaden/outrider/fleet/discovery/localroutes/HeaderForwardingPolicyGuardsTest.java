@@ -19,7 +19,7 @@ class HeaderForwardingPolicyGuardsTest {
 
     private static List<String> guards(String middlewares) {
         TraefikConfig config = withAtTheEntryPoint(middlewares).config();
-        return new HeaderForwardingPolicy(
+        return new HopWithoutProxyProtocolPolicy(
                         DiscoveryRules.ALL, Offers.NODES, config.entryPoints().get("websecure"))
                 .guards(config);
     }

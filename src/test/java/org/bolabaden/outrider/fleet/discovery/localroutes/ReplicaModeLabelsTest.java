@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.fleet.discovery.advertised.RouteJson;
-import org.bolabaden.outrider.fleet.discovery.localroutes.RouterSharingRules.Judged;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouterAdvertisingRules.Judged;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class ReplicaModeLabelsTest {
                 DiscoveryRules.ALL.schedule(),
                 Map.of(),
                 Stream.of(ownRouters).collect(Collectors.toMap(router -> router, _ -> ReplicaMode.THIS_NODE_ONLY)));
-        return new RouterSharingRules(Offers.HERE, rules, Offers.NODES)
+        return new RouterAdvertisingRules(Offers.HERE, rules, Offers.NODES)
                 .judge(
                         traefik,
                         NodePublicEntryPoints.find(

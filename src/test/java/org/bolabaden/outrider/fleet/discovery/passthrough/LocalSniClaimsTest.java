@@ -66,7 +66,7 @@ class LocalSniClaimsTest {
 
         assertStaysAtHome(names, Standing.KEPT, "different TLS options");
         assertThat(names.kept())
-                .extracting(UnsharedTcpRouter::router)
+                .extracting(LocalOnlyTcpRouter::router)
                 .containsExactlyInAnyOrder("store@docker", "public@docker");
     }
 
@@ -132,7 +132,7 @@ class LocalSniClaimsTest {
 
         assertThat(names.claims()).isEmpty();
         assertThat(names.kept())
-                .extracting(UnsharedTcpRouter::router, UnsharedTcpRouter::reason)
+                .extracting(LocalOnlyTcpRouter::router, LocalOnlyTcpRouter::reason)
                 .containsExactly(
                         tuple("store@docker", "Traefik routes store.example.org to the HTTP router site@docker"));
     }

@@ -44,7 +44,7 @@ final class NodeTraefik {
     private boolean writesRouters = true;
 
     /** Hosts below {@code local.example.org} are each node's own, and an entry point must trust 10.8.0.0/24. */
-    private record Policy(boolean writesRouters) implements PassthroughSharingPolicy {
+    private record Policy(boolean writesRouters) implements PassthroughAdvertisingPolicy {
         @Override
         public ReplicaMode copies(String host) {
             return ReplicaMode.UNSAID;

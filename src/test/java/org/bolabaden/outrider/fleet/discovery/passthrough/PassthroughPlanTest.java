@@ -38,7 +38,7 @@ class PassthroughPlanTest {
     private static final String STORE =
             "rule: 'HostSNI(`store.example.org`)', tls: {passthrough: true}, entryPoints: [db]";
 
-    private static final PassthroughSharingPolicy POLICY = new PassthroughSharingPolicy() {
+    private static final PassthroughAdvertisingPolicy POLICY = new PassthroughAdvertisingPolicy() {
         @Override
         public ReplicaMode copies(String host) {
             return ReplicaMode.UNSAID;

@@ -43,7 +43,7 @@ final class VisitedNode {
     private final Set<PassthroughPortProber.Port> unproven = new HashSet<>();
     private final Set<PassthroughPortProber.Port> silent = new HashSet<>();
     private SniForwardingLeases earlier = SniForwardingLeases.NONE;
-    private SniFailoverRelayPlanner relays = SniFailoverRelayPlanner.NONE;
+    private ActiveStandbySniRelayPlanner relays = ActiveStandbySniRelayPlanner.NONE;
     private Set<Endpoint> listening = Set.of();
     private ElectionOutcome holdings = ElectionOutcome.NONE;
 
@@ -132,7 +132,7 @@ final class VisitedNode {
         return this;
     }
 
-    VisitedNode has(ElectionOutcome held, SniFailoverRelayPlanner own, Set<Endpoint> answering) {
+    VisitedNode has(ElectionOutcome held, ActiveStandbySniRelayPlanner own, Set<Endpoint> answering) {
         holdings = held;
         relays = own;
         listening = answering;

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
+import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
@@ -53,7 +53,7 @@ class DiscoveredServicesMergeResultRegistryTest {
 
     @Test
     void theRegistryOfTheFilesRunsUnchangedWhileNothingIsDiscovered() throws Exception {
-        DiscoveredState state = SharedServicesFixture.state(directory, WRITTEN, node1(), node2());
+        ConfigWithDiscoveredServices state = SharedServicesFixture.state(directory, WRITTEN, node1(), node2());
 
         assertThat(state.shared().registry()).isEqualTo(state.files().registry());
     }

@@ -27,7 +27,7 @@ class GuardsOfCopiesTest {
         return json;
     }
 
-    private static List<SharedRoute> shared(ObjectNode first, ObjectNode second) {
+    private static List<FleetWideRoute> shared(ObjectNode first, ObjectNode second) {
         AdvertisedRoute older = RouteJson.read(first).orElseThrow().since(Offers.NOW.minusSeconds(60));
         return Offers.shared(
                 Map.of(
@@ -58,15 +58,15 @@ class GuardsOfCopiesTest {
 
     @Test
     void orderAndOtherMiddlewaresDoNotMatterAndNothingIsTold() {
-        List<SharedRoute> routes = shared(sent(behind("bouncer, basic")), sent(behind("zip, basic, bouncer")));
+        List<FleetWideRoute> routes = shared(sent(behind("bouncer, basic")), sent(behind("zip, basic, bouncer")));
 
-        assertThat(routes).singleElement().extracting(SharedRoute::nodes).isEqualTo(List.of(Offers.HERE, Offers.OTHER));
+        assertThat(routes).singleElement().extracting(FleetWideRoute::nodes).isEqualTo(List.of(Offers.HERE, Offers.OTHER));
         assertThat(AccessControlMismatch.among(routes)).isEmpty();
     }
 
     @Test
     void guardsOfOneKindWithOtherNamesAreTwinsOfWhichTheUserIsToldOnce() {
-        List<SharedRoute> routes = shared(sent(behind("sso")), sent(behind("bouncer")));
+        List<FleetWideRoute> routes = shared(sent(behind("sso")), sent(behind("bouncer")));
 
         assertThat(routes.getFirst().owners()).hasSize(2);
         assertThat(AccessControlMismatch.events(List.of(), routes))

@@ -28,7 +28,7 @@ class HealthCheckRateLimitTest {
 
     @Test
     void manyNamesOnOneNodeEachTakeNoChecksFromTwins() {
-        List<SharedRoute> routes = Offers.shared(
+        List<FleetWideRoute> routes = Offers.shared(
                 Map.of(HERE, offers("10.8.0.1", 0, 11), new NodeName("node2"), offers("10.8.0.2", 10, 111)),
                 Instant.EPOCH);
 

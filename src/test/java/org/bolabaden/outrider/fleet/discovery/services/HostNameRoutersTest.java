@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
-import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
@@ -51,7 +51,7 @@ class HostNameRoutersTest {
 
     private void has(int node, WildcardRouter wide, HomeRouter... home) {
         NodeRouteAdvertisement plain = at("10.8.0." + node);
-        TraefikForwardingSettings facts = new TraefikForwardingSettings(
+        AdvertisedTraefikCapabilities facts = new AdvertisedTraefikCapabilities(
                 true, true, true, List.of(wide), List.of(), Map.of(), NodeLinkReport.WHOLE);
         offers.put(
                 node(node),

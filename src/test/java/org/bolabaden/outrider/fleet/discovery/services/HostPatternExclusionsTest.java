@@ -18,7 +18,7 @@ import java.util.List;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
+import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
@@ -37,7 +37,7 @@ class HostPatternExclusionsTest {
     private String services = "";
 
     private boolean takes(String host, String path, Report... reports) throws ConfigurationException {
-        DiscoveredState state = SharedServicesFixture.state(directory, services, reports);
+        ConfigWithDiscoveredServices state = SharedServicesFixture.state(directory, services, reports);
         HostPatternExclusions exceptions = new HostPatternExclusions(
                 HERE,
                 state.known().offers(),

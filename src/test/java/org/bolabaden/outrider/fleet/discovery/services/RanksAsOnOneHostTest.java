@@ -116,7 +116,7 @@ class RanksAsOnOneHostTest {
                 EntryPointScheme.HTTPS,
                 HostNameRouters.byHost(Offers.HERE, offers).get(new HostNameOrWildcard(HOST)));
         List<Written> routers = new ArrayList<>();
-        for (SharedRoute shared : RouterPrioritiesTest.shared(offers)) {
+        for (FleetWideRoute shared : RouterPrioritiesTest.shared(offers)) {
             Label label = labels.stream()
                     .filter(one -> one.rule().equals(shared.route().rule()))
                     .findFirst()

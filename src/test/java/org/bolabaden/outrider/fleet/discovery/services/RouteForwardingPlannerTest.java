@@ -18,10 +18,10 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
-import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements.Level;
+import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
+import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions.Level;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
-import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
 import org.junit.jupiter.api.Test;
@@ -35,12 +35,12 @@ class RouteForwardingPlannerTest {
             route(SHOP.host().text(), SHOP.rule() + " && PathPrefix(`/api`)", "api", 80, NOW);
     private static final AdvertisedRoute OTHER_APPLICATION = route(SHOP.host().text(), SHOP.rule(), "other", 80, NOW);
     private static final AdvertisedRoute GUARDED =
-            needing(SHOP, HeaderForwardingRequirements.of(Level.ADDRESS, "bans@file is a plugin", false));
+            needing(SHOP, NonProxyProtocolHopConditions.of(Level.ADDRESS, "bans@file is a plugin", false));
 
     private final HopChoicesFleet fleet = new HopChoicesFleet();
 
     private RouteForwardingPlanner variants() {
-        SharedRoute shop = Offers.shared(fleet.offers, NOW).stream()
+        FleetWideRoute shop = Offers.shared(fleet.offers, NOW).stream()
                 .filter(shared -> shared.route().router().equals(SHOP.router()))
                 .findFirst()
                 .orElseThrow();
@@ -60,17 +60,17 @@ class RouteForwardingPlannerTest {
         int priority = Offers.priority(route);
         return route.with(
                 EntryPointScheme.HTTPS,
-                new AdvertisedRouter(priority, priority, options, HeaderForwardingRequirements.NONE));
+                new AdvertisedRouter(priority, priority, options, NonProxyProtocolHopConditions.NONE));
     }
 
     /** The files of node1 define the TLS options modern and old, and its entry point has the given ones. */
     private void hasOptionsHere(String ofEntryPoint, AdvertisedRoute... routes) {
-        TraefikForwardingSettings.OfEntryPoint entryPoint =
-                new TraefikForwardingSettings.OfEntryPoint(List.of(), List.of(), List.of(), List.of(), ofEntryPoint);
+        AdvertisedTraefikCapabilities.OfEntryPoint entryPoint =
+                new AdvertisedTraefikCapabilities.OfEntryPoint(List.of(), List.of(), List.of(), List.of(), ofEntryPoint);
         List<String> defined = List.of("modern@file", "old@file");
         fleet.has(
                 1,
-                new TraefikForwardingSettings(
+                new AdvertisedTraefikCapabilities(
                         true,
                         true,
                         true,

@@ -39,7 +39,7 @@ class RouterPrioritiesNeighboursTest {
     private static final AdvertisedRoute LISTED = Offers.allowing(PAGES, "10.8.0.0/24");
 
     /** Node1's ranking of the shared route whose owners include the router pages@docker. */
-    private record Ranking(RouterPriorities priorities, SharedRoute pages) {
+    private record Ranking(RouterPriorities priorities, FleetWideRoute pages) {
         int below() {
             return priorities.below(pages);
         }

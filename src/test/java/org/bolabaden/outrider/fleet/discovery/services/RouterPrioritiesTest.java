@@ -30,7 +30,7 @@ class RouterPrioritiesTest {
     private static final NodeName HERE = new NodeName("node1");
     private static final NodeName OTHER = new NodeName("node2");
 
-    static List<SharedRoute> shared(Map<NodeName, NodeRouteAdvertisement> words) {
+    static List<FleetWideRoute> shared(Map<NodeName, NodeRouteAdvertisement> words) {
         return Offers.shared(words, NOW);
     }
 
@@ -46,7 +46,7 @@ class RouterPrioritiesTest {
 
     @Test
     void aRouterThatANodeKeepsForItselfStandsAboveThoseThatSendItsVisitorsAway() {
-        List<SharedRoute> all = shared(Map.of(OTHER, at("10.8.0.2", Offers.ranking(route(HOST), 100))));
+        List<FleetWideRoute> all = shared(Map.of(OTHER, at("10.8.0.2", Offers.ranking(route(HOST), 100))));
 
         assertThat(here(at("10.8.0.1")).below(all.getFirst())).isEqualTo(99);
         assertThat(here(Offers.keeping(at("10.8.0.1"), HOST, "", 20)).below(all.getFirst()))
@@ -56,7 +56,7 @@ class RouterPrioritiesTest {
     @Test
     void aListOfAddressesIsGuardedJustAboveItsLabel() {
         NodeRouteAdvertisement here = at("10.8.0.1", Offers.allowing(route(HOST), "10.8.0.0/24"));
-        SharedRoute shop = shared(Map.of(HERE, here)).getFirst();
+        FleetWideRoute shop = shared(Map.of(HERE, here)).getFirst();
 
         assertThat(here(here).guard(shop))
                 .hasValue(new RouteForwardingPlan.Guard(
@@ -69,8 +69,8 @@ class RouterPrioritiesTest {
     @Test
     void whileItsContainerIsSickTheyStandJustAboveTheLabelOfThisNodeAlone() {
         NodeRouteAdvertisement here = at("10.8.0.1", route(HOST));
-        List<SharedRoute> all = shared(Map.of(HERE, here, OTHER, at("10.8.0.2", route(HOST))));
-        SharedRoute shop = all.getFirst();
+        List<FleetWideRoute> all = shared(Map.of(HERE, here, OTHER, at("10.8.0.2", route(HOST))));
+        FleetWideRoute shop = all.getFirst();
         int label = Offers.priority(shop.route());
 
         assertThat(here(here).below(shop)).isEqualTo(label - 1);
@@ -81,7 +81,7 @@ class RouterPrioritiesTest {
     @Test
     void theyStayThereWhenItLeavesSoThatAContainerThatComesBackIsCheckedBeforeItServes() {
         NodeRouteAdvertisement here = at("10.8.0.1", route(HOST).gone(NOW));
-        List<SharedRoute> all = shared(Map.of(HERE, here, OTHER, at("10.8.0.2", route(HOST))));
+        List<FleetWideRoute> all = shared(Map.of(HERE, here, OTHER, at("10.8.0.2", route(HOST))));
 
         assertThat(here(here).above(all.getFirst()))
                 .hasValue(Offers.priority(all.getFirst().route()) + 1);
@@ -90,7 +90,7 @@ class RouterPrioritiesTest {
     @Test
     void anotherApplicationUnderTheSameRuleKeepsItsVisitors() {
         NodeRouteAdvertisement here = at("10.8.0.1", route(HOST, "Host(`" + HOST + "`)", "other", 3000, NOW));
-        List<SharedRoute> all = shared(Map.of(HERE, here, OTHER, at("10.8.0.2", route(HOST))));
+        List<FleetWideRoute> all = shared(Map.of(HERE, here, OTHER, at("10.8.0.2", route(HOST))));
 
         assertThat(here(here).above(all.getFirst())).isEmpty();
     }

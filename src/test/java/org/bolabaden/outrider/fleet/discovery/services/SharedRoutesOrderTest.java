@@ -27,7 +27,7 @@ class SharedRoutesOrderTest {
     private static final AdvertisedRoute PAGES = label("pages", WHOLE, 10);
     private static final AdvertisedRoute LATE = Offers.since(label("late", WHOLE, 10), NOW);
 
-    private static List<SharedRoute> shared(Report... reports) {
+    private static List<FleetWideRoute> shared(Report... reports) {
         return Offers.shared(fleet(reports), NOW);
     }
 
@@ -60,7 +60,7 @@ class SharedRoutesOrderTest {
     @Test
     void aNodeContestsOnlyTheRouteThatItLostTheNameTo() {
         assertThat(shared(node1(PAGES), node2(LATE), node3(Offers.since(label("notice", WHOLE, 20), NOW))))
-                .extracting(SharedRoute::contesting)
+                .extracting(FleetWideRoute::contesting)
                 .containsExactly(List.of(OTHER), List.of());
     }
 

@@ -22,13 +22,13 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
+import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
-import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
@@ -84,10 +84,10 @@ public final class SharedServicesFixture {
         private Report with(List<WildcardRouter> wide, NodeLinkReport links) {
             return with(
                     offers.home(),
-                    Optional.of(new TraefikForwardingSettings(true, true, false, wide, List.of(), Map.of(), links)));
+                    Optional.of(new AdvertisedTraefikCapabilities(true, true, false, wide, List.of(), Map.of(), links)));
         }
 
-        private Report with(List<HomeRouter> home, Optional<TraefikForwardingSettings> facts) {
+        private Report with(List<HomeRouter> home, Optional<AdvertisedTraefikCapabilities> facts) {
             return new Report(
                     node,
                     new NodeRouteAdvertisement(
@@ -147,7 +147,7 @@ public final class SharedServicesFixture {
     /** The same route behind a guard that must see the visitor's address. */
     public static AdvertisedRoute guarded(AdvertisedRoute route, String cause) {
         return Offers.needing(
-                route, HeaderForwardingRequirements.of(HeaderForwardingRequirements.Level.ADDRESS, cause, true));
+                route, NonProxyProtocolHopConditions.of(NonProxyProtocolHopConditions.Level.ADDRESS, cause, true));
     }
 
     /** A router for HTTPS that stays at home. */
@@ -169,7 +169,7 @@ public final class SharedServicesFixture {
     }
 
     /** What node1 runs, with these lines added to its services.yaml. */
-    public static DiscoveredState state(Path directory, String services, Report... reports)
+    public static ConfigWithDiscoveredServices state(Path directory, String services, Report... reports)
             throws ConfigurationException {
         ConfigurationDirectory files = new ConfigurationFiles(directory)
                 .with("watcher.yaml", "node: node1", "discovery: {}")
@@ -186,10 +186,10 @@ public final class SharedServicesFixture {
                         fleet(reports), Map.of(), HopProbeSnapshot.NOTHING, "", DeadAndRenamedNodes.ALL_ALIVE));
     }
 
-    public static DiscoveredState state(Configuration files, DiscoveredServicesMergeResult.Input known) {
+    public static ConfigWithDiscoveredServices state(Configuration files, DiscoveredServicesMergeResult.Input known) {
         ForwardingMethodSelector choices =
                 ForwardingMethodSelector.of(files.settings(), files.registry(), known.offers(), known.hops());
-        return DiscoveredState.of(
+        return ConfigWithDiscoveredServices.of(
                 files, known, choices, shared(files.settings(), files.registry(), known, NOW), Optional.empty(), NOW);
     }
 
@@ -199,6 +199,6 @@ public final class SharedServicesFixture {
         ForwardingMethodSelector choices = ForwardingMethodSelector.of(settings, files, known.offers(), known.hops());
         HostNameOwners owners = Offers.owners(files, choices.offers(), Map.of(), known.nodes(), now);
         return DiscoveredServicesMergeResult.of(
-                settings, files, known, choices, SharedRoutes.of(owners.routes(), owners.ownership(), files));
+                settings, files, known, choices, FleetWideRoutes.of(owners.routes(), owners.ownership(), files));
     }
 }

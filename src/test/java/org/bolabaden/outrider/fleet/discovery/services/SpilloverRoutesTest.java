@@ -10,15 +10,15 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.InterceptingMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.HeaderForwardingRequirements;
+import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
-import org.bolabaden.outrider.fleet.discovery.advertised.TraefikForwardingSettings;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
@@ -28,15 +28,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** Which copies on node1 may share their visitors with a twin on node2. */
 class SpilloverRoutesTest {
     private static final AdvertisedRoute ROUTE = Offers.route(SHOP);
-    private static final TraefikForwardingSettings.OfEntryPoint BY_PROXY = Offers.entryPoint(HopChoicesFleet.NODES);
-    private static final TraefikForwardingSettings.OfEntryPoint BY_HEADERS = new TraefikForwardingSettings.OfEntryPoint(
+    private static final AdvertisedTraefikCapabilities.OfEntryPoint BY_PROXY = Offers.entryPoint(HopChoicesFleet.NODES);
+    private static final AdvertisedTraefikCapabilities.OfEntryPoint BY_HEADERS = new AdvertisedTraefikCapabilities.OfEntryPoint(
             List.of(HopChoicesFleet.NODES), List.of(), List.of(), List.of(), "");
 
     @TempDir
     Path directory;
 
-    private TraefikForwardingSettings.OfEntryPoint here = BY_PROXY;
-    private TraefikForwardingSettings.OfEntryPoint there = BY_PROXY;
+    private AdvertisedTraefikCapabilities.OfEntryPoint here = BY_PROXY;
+    private AdvertisedTraefikCapabilities.OfEntryPoint there = BY_PROXY;
     private boolean provenHere = true;
     private boolean remembers;
 
@@ -65,7 +65,7 @@ class SpilloverRoutesTest {
         return !forwarding(own, twin).waysBack().isEmpty();
     }
 
-    private static AdvertisedRoute with(InterceptingMiddlewareKind guard, boolean sticky) {
+    private static AdvertisedRoute with(AuthMiddlewarePresence guard, boolean sticky) {
         return new AdvertisedRoute(
                 ROUTE.router(),
                 ROUTE.service(),
@@ -102,16 +102,16 @@ class SpilloverRoutesTest {
     void copiesThatTakeTurnsOrKeepSessionsNeverShare() throws Exception {
         assertThat(shares(ROUTE, ROUTE.with(ReplicaMode.ONE_AT_A_TIME))).isFalse();
         assertThat(shares(ROUTE.with(ReplicaMode.SINGLE), ROUTE)).isFalse();
-        assertThat(shares(ROUTE, with(InterceptingMiddlewareKind.NONE, true))).isFalse();
+        assertThat(shares(ROUTE, with(AuthMiddlewarePresence.NONE, true))).isFalse();
     }
 
     @Test
     void noGuardBecomesEasier() throws Exception {
-        AdvertisedRoute login = with(InterceptingMiddlewareKind.LOGIN, false);
+        AdvertisedRoute login = with(AuthMiddlewarePresence.LOGIN, false);
 
         assertThat(shares(login, login)).isTrue();
         assertThat(shares(login, ROUTE)).isFalse();
-        assertThat(shares(login, with(InterceptingMiddlewareKind.OTHER, false))).isFalse();
+        assertThat(shares(login, with(AuthMiddlewarePresence.OTHER, false))).isFalse();
         remembers = true;
         assertThat(shares(ROUTE, ROUTE)).isFalse();
     }
@@ -119,7 +119,7 @@ class SpilloverRoutesTest {
     @Test
     void theHopByHeadersSharesOnlyWhereBothNodesBelieveTheVisitorsAddress() throws Exception {
         AdvertisedRoute judging = Offers.needing(
-                ROUTE, HeaderForwardingRequirements.of(HeaderForwardingRequirements.Level.FORWARDED, "a login", false));
+                ROUTE, NonProxyProtocolHopConditions.of(NonProxyProtocolHopConditions.Level.FORWARDED, "a login", false));
         here = BY_HEADERS;
         there = BY_HEADERS;
 

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ class ConcurrencyLimitTest {
     private static final long LONGEST = Duration.ofSeconds(1).toNanos();
     private static final long PAUSE = Duration.ofMillis(50).toNanos();
     private static final ProbeSettings SETTINGS = new ProbeSettings(
-            2, "outrider/test", () -> null, name -> false, new NodeName("here"), AllowedAddressPolicy.ANY);
+            2, "outrider/test", () -> null, name -> false, new NodeName("here"), OutboundAddressPolicy.ANY);
 
     private final ConcurrencyLimit admission = new ConcurrencyLimit(2);
     private final ScheduledCheck first = target(1);

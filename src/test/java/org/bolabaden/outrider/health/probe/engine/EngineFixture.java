@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
-import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.probe.FailureReason;
@@ -22,14 +22,14 @@ public final class EngineFixture implements AutoCloseable {
     final List<Event> events = new CopyOnWriteArrayList<>();
     final ProbeEngine engine;
 
-    private EngineFixture(int maxConcurrent, SSLContext trust, NameService names, ProbeListener listener) {
+    private EngineFixture(int maxConcurrent, SSLContext trust, BlockingHostNameResolver names, ProbeListener listener) {
         ProbeSettings settings = new ProbeSettings(
                 maxConcurrent,
                 "outrider/test",
                 () -> trust,
                 name -> name.value().contains("."),
                 new NodeName("here"),
-                AllowedAddressPolicy.ANY);
+                OutboundAddressPolicy.ANY);
         engine = ProbeEngine.start(settings, listener == null ? results : listener, events::add, names);
     }
 
@@ -45,11 +45,11 @@ public final class EngineFixture implements AutoCloseable {
         return new EngineFixture(1024, trust, EngineFixture::noNames, null);
     }
 
-    static EngineFixture resolving(NameService names) {
+    static EngineFixture resolving(BlockingHostNameResolver names) {
         return new EngineFixture(1024, null, names, null);
     }
 
-    static EngineFixture resolving(int maxConcurrent, NameService names) {
+    static EngineFixture resolving(int maxConcurrent, BlockingHostNameResolver names) {
         return new EngineFixture(maxConcurrent, null, names, null);
     }
 

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.probe.ProbeListener;
@@ -38,7 +38,7 @@ final class EngineLoad {
             return backend.check().schedule().interval();
         };
         ProbeSettings settings = new ProbeSettings(
-                1024, "outrider/load", () -> null, name -> false, new NodeName("here"), AllowedAddressPolicy.ANY);
+                1024, "outrider/load", () -> null, name -> false, new NodeName("here"), OutboundAddressPolicy.ANY);
         try (ProbeEngine engine = ProbeEngine.start(settings, listener, event -> System.out.println(event))) {
             engine.replace(backends(port, count, Duration.ofMillis(interval), tcp));
             Thread.sleep(Duration.ofSeconds(seconds));

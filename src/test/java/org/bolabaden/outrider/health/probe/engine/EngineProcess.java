@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.probe.ProbeListener;
@@ -29,7 +29,7 @@ final class EngineProcess {
             return backend.check().schedule().interval();
         };
         ProbeSettings settings = new ProbeSettings(
-                1024, "outrider/test", () -> null, name -> false, new NodeName("here"), AllowedAddressPolicy.ANY);
+                1024, "outrider/test", () -> null, name -> false, new NodeName("here"), OutboundAddressPolicy.ANY);
         try (ProbeEngine engine = ProbeEngine.start(settings, listener, event -> say("event " + event.name()))) {
             List<Backend> backends = new ArrayList<>();
             for (int i = 1; i <= count; i++) {

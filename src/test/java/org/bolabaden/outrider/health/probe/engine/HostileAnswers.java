@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -90,7 +90,7 @@ public final class HostileAnswers {
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
         Registry registry = files.registry(files.settings());
         ProbeSettings settings = new ProbeSettings(
-                16, "outrider/test", () -> null, name -> false, new NodeName("here"), AllowedAddressPolicy.ANY);
+                16, "outrider/test", () -> null, name -> false, new NodeName("here"), OutboundAddressPolicy.ANY);
         Map<String, Prober.Source> sources = new java.util.HashMap<>();
         registry.backends()
                 .forEach(backend -> sources.put(

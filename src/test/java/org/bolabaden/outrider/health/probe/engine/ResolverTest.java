@@ -13,7 +13,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
@@ -33,7 +33,7 @@ class ResolverTest {
 
     private final Queue<Runnable> workers = new ArrayDeque<>();
     private final Queue<Runnable> patient = new ArrayDeque<>();
-    private NameService names = name -> List.of(FIRST);
+    private BlockingHostNameResolver names = name -> List.of(FIRST);
     private long now = 1_000;
     private final List<String> moves = new ArrayList<>();
     private final FileDescriptorShortage shortage = new FileDescriptorShortage();
@@ -98,7 +98,7 @@ class ResolverTest {
         known();
         now += Duration.ofSeconds(11).toNanos();
         names = name -> {
-            throw new UnknownHostException(AllowedAddressPolicy.LOOPBACK);
+            throw new UnknownHostException(OutboundAddressPolicy.LOOPBACK);
         };
         find();
         work();
@@ -138,7 +138,7 @@ class ResolverTest {
     @Test
     void aContainerThatMovedIsCheckedAtItsNewAddressAtOnce() throws Exception {
         AtomicInteger asked = new AtomicInteger();
-        NameService moving = name -> List.of(asked.incrementAndGet() == 1 ? FIRST : SECOND);
+        BlockingHostNameResolver moving = name -> List.of(asked.incrementAndGet() == 1 ? FIRST : SECOND);
         try (TestingHttpServer server = TestingHttpServer.answering(TestingHttpServer.status(200, ""));
                 EngineFixture engine = EngineFixture.resolving(moving)) {
             Backends seldom = Backends.at("node1.example", server.port()).every(Duration.ofMinutes(10));
@@ -286,7 +286,7 @@ class ResolverTest {
     @Test
     void aSlowNameServerTimesOutItsBackendsAndDelaysNoAddress() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
-        NameService hanging = name -> {
+        BlockingHostNameResolver hanging = name -> {
             try {
                 never.await();
             } catch (InterruptedException e) {

@@ -106,7 +106,7 @@ class SeveralChecksTest {
     void theAddressThatServesIsKeptWhenTheRegistryChangesSomethingElse() {
         AtomicReference<List<InetAddress>> known = new AtomicReference<>(BOTH);
         AtomicInteger turned = new AtomicInteger();
-        NameService names = name -> {
+        BlockingHostNameResolver names = name -> {
             turned.addAndGet(known.get().equals(BOTH) ? 0 : 1);
             return known.get();
         };

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.probe.CheckThrottlePolicy.Urgency;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ThrottledCheckQueueTest {
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
     private static final ProbeSettings SETTINGS = new ProbeSettings(
-            16, "outrider/test", () -> null, _ -> false, new NodeName("here"), AllowedAddressPolicy.ANY);
+            16, "outrider/test", () -> null, _ -> false, new NodeName("here"), OutboundAddressPolicy.ANY);
 
     private long now;
     private final TraefikProbeRateLimiter budget = new TraefikProbeRateLimiter(() -> now);

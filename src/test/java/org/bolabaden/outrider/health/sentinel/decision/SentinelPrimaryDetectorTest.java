@@ -156,7 +156,7 @@ class SentinelPrimaryDetectorTest {
     void whoIsNotListedAnyMoreIsNotOffered() {
         SentinelPrimaryDetector follower = FailoverFixture.calm().follower();
 
-        SentinelPrimaryDetector without = follower.following(new TrackedMaster(
+        SentinelPrimaryDetector without = follower.following(new PrimaryTrackingConfig(
                 FailoverFixture.SERVICE,
                 MASTER,
                 follower.followed().sentinels(),
@@ -170,7 +170,7 @@ class SentinelPrimaryDetectorTest {
     void anotherMasterIsFollowedFromTheBeginningWhileWhatServedGoesOn() {
         SentinelPrimaryDetector follower = FailoverFixture.calm().follower();
 
-        SentinelPrimaryDetector other = follower.following(new TrackedMaster(
+        SentinelPrimaryDetector other = follower.following(new PrimaryTrackingConfig(
                 FailoverFixture.SERVICE,
                 "another",
                 follower.followed().sentinels(),

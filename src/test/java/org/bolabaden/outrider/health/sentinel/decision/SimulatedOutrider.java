@@ -32,7 +32,7 @@ final class SimulatedOutrider {
     final int id;
     private final World world;
     private final Directory directory;
-    private final TrackedMaster followed;
+    private final PrimaryTrackingConfig followed;
     private final BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> election;
     private final Witness witness;
     private final List<SentinelLink> links = new ArrayList<>();
@@ -47,7 +47,7 @@ final class SimulatedOutrider {
             int id,
             World world,
             Directory directory,
-            TrackedMaster followed,
+            PrimaryTrackingConfig followed,
             BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> election,
             Witness witness) {
         this.id = id;

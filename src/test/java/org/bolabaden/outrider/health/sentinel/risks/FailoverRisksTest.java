@@ -15,15 +15,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryTrackingConfig;
 import org.bolabaden.outrider.health.sentinel.replies.AttachedReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
-import org.bolabaden.outrider.health.sentinel.replies.PrimaryServerInfo;
+import org.bolabaden.outrider.health.sentinel.replies.PrimarySettingsAndState;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
-import org.bolabaden.outrider.health.sentinel.replies.SentinelReplicaView;
+import org.bolabaden.outrider.health.sentinel.replies.SentinelReplicaReply;
 import org.bolabaden.outrider.health.sentinel.replies.WriteRefusalConditions;
 import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelFailoverReadiness;
@@ -51,7 +51,7 @@ class FailoverRisksTest {
     private boolean refusingLogins;
     private final List<Endpoint> lagging = new ArrayList<>();
     private long fullCopies;
-    private PrimaryServerInfo facts = PrimaryServerInfo.NONE;
+    private PrimarySettingsAndState facts = PrimarySettingsAndState.NONE;
 
     @BeforeEach
     void threeHosts() {
@@ -118,7 +118,7 @@ class FailoverRisksTest {
         Map<Endpoint, BackendId> listed = new HashMap<>();
         servers.forEach(server -> listed.put(server, new BackendId(SERVICE, server)));
         return new FailoverReadiness(
-                new TrackedMaster(SERVICE, "cache", List.copyOf(ids.keySet()), listed, Optional.empty()),
+                new PrimaryTrackingConfig(SERVICE, "cache", List.copyOf(ids.keySet()), listed, Optional.empty()),
                 Optional.of(redis(1)).filter(roles::containsKey),
                 ids.keySet().stream().map(this::status).toList(),
                 said,
@@ -255,7 +255,7 @@ class FailoverRisksTest {
                         2,
                         3,
                         Optional.empty(),
-                        List.of(new SentinelReplicaView(redis(9), Optional.of(SentinelReplicaView.Flaw.DOWN))),
+                        List.of(new SentinelReplicaReply(redis(9), Optional.of(SentinelReplicaReply.Flaw.DOWN))),
                         CALM));
 
         assertThat(readiness().risks()).isEmpty();

@@ -77,14 +77,14 @@ class AgentCheckReplyTest {
     @Test
     void whoWasToldToDrainByAnEarlierReleaseIsReleasedForAMinute(@TempDir Path state) {
         Drains before = drained("node1");
-        LegacyDrainMigration earlier = LegacyDrainMigration.at(state, before);
+        PreUpgradeDrainTracker earlier = PreUpgradeDrainTracker.at(state, before);
         Instant end = Instant.EPOCH.plusSeconds(100);
 
         assertThat(earlier.over(before, end)).isEqualTo(Drains.NONE);
         assertThat(AgentCheckReply.to("", SELF, new Plan(1, Map.of()), Drains.NONE, earlier.over(Drains.NONE, end)))
                 .contains("ready up 100%\n");
         assertThat(earlier.over(Drains.NONE, end.plusSeconds(61))).isEqualTo(Drains.NONE);
-        assertThat(LegacyDrainMigration.at(state, before).over(Drains.NONE, end))
+        assertThat(PreUpgradeDrainTracker.at(state, before).over(Drains.NONE, end))
                 .as("this release says it by weight")
                 .isEqualTo(Drains.NONE);
     }

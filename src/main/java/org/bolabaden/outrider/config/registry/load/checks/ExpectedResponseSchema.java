@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.checks.Regex;
 import org.bolabaden.outrider.config.registry.checks.TcpExpectation;
 import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
-import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
+import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.InheritableSetting;
@@ -94,7 +94,7 @@ final class ExpectedResponseSchema {
     /** Accepts a mapping, a single value, or for HTTP a list of status codes. */
     private static final Schema<Expected> ANY = new Schema<>() {
         @Override
-        public Optional<Expected> decode(Yaml value, DecodeContext where) {
+        public Optional<Expected> decode(Yaml value, YamlDecodeCursor where) {
             return value instanceof Yaml.Sequence
                     ? CODES.located().decode(value, where).map(codes -> status(codes, Optional.empty()))
                     : EITHER.decode(value, where);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
-import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
+import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
@@ -34,7 +34,7 @@ final class HttpStatusCodesSchema implements Schema<HttpStatusRanges> {
     private static final ListSchema<HttpStatusRanges> SEVERAL = new ListSchema<>(ONE, 1, WORDS);
 
     @Override
-    public Optional<HttpStatusRanges> decode(Yaml value, DecodeContext where) {
+    public Optional<HttpStatusRanges> decode(Yaml value, YamlDecodeCursor where) {
         if (!(value instanceof Yaml.Sequence)) {
             return ONE.decode(value, where);
         }

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
-import org.bolabaden.outrider.config.registry.load.common.PolicyRestrictedValueSchema;
+import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedValueSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.common.UrlSchemas;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
@@ -56,7 +56,7 @@ public final class AccessControlSchema {
             "The headers of the auth server's response that the backend gets, such as Remote-User.");
     static final Key<Site.ForwardAuth> FORWARD_AUTH = Key.optional(
             "forward_auth",
-            new PolicyRestrictedValueSchema<>(
+            new PermissionCheckedValueSchema<>(
                     new ScalarOrMappingSchema<>(
                             ASKED.map(url -> new Site.ForwardAuth(url, List.of())),
                             FixedKeyMappingSchema.of(

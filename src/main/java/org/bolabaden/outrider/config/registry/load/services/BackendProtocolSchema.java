@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
-import org.bolabaden.outrider.config.registry.load.common.PolicyRestrictedValueSchema;
+import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedValueSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
@@ -49,7 +49,7 @@ final class BackendProtocolSchema {
 
     private static final Key<Path> CA = Key.optional(
             "ca",
-            PolicyRestrictedValueSchema.file(FilePathSchemas.PLAIN_FORM),
+            PermissionCheckedValueSchema.file(FilePathSchemas.PLAIN_FORM),
             "PEM file with the CAs to trust, instead of the system's.");
     private static final Key<String> SERVER_NAME = Key.optional(
             "server_name",
@@ -70,7 +70,7 @@ final class BackendProtocolSchema {
     private BackendProtocolSchema() {}
 
     /** Returns the protocol for a service's backends. What is not configured is taken from the service's check. */
-    static BackendProtocol of(RawService service, Check check) {
+    static BackendProtocol of(DecodedServiceEntry service, Check check) {
         DecodedValueLookup keys = service.keys();
         Optional<Protocol> written = keys.get(PROTOCOL);
         BackendProtocol wire = new BackendProtocol(
@@ -88,7 +88,7 @@ final class BackendProtocolSchema {
      * Returns how the backends' certificates are verified: as configured, else as the check does, else by the name that
      * clients ask for.
      */
-    static UpstreamTls tls(RawService service, Check check, BackendProtocol wire) {
+    static UpstreamTls tls(DecodedServiceEntry service, Check check, BackendProtocol wire) {
         DecodedValueLookup written = service.keys().get(TLS).orElse(DecodedValueLookup.NONE);
         boolean direct = wire.tls()
                 && service.keys().list(ServiceSchema.BACKENDS).stream()
@@ -105,7 +105,7 @@ final class BackendProtocolSchema {
                         : name);
     }
 
-    private static Optional<Check> checkedByTls(RawService service, Check check) {
+    private static Optional<Check> checkedByTls(DecodedServiceEntry service, Check check) {
         return checksOfTrafficPort(service, check)
                 .filter(one -> one.tls().filter(HealthCheckTlsSettings::wanted).isPresent())
                 .findFirst();
@@ -115,7 +115,7 @@ final class BackendProtocolSchema {
      * Returns the checks that go to the traffic's port, and so show its protocol. A tcp service has none, because its
      * clients choose the protocol.
      */
-    private static Stream<Check> checksOfTrafficPort(RawService service, Check check) {
+    private static Stream<Check> checksOfTrafficPort(DecodedServiceEntry service, Check check) {
         return (check instanceof Check.Several several ? several.parts().stream() : Stream.of(check))
                 .filter(one -> service.section() == ServicesYamlSection.HTTP
                         && !one.common().elsewhere());

@@ -22,13 +22,13 @@ final class DependsOnValidator {
     private final Map<ServiceName, List<ValueWithPosition<ServiceName>>> parents = new LinkedHashMap<>();
     private final ErrorCollector mistakes;
 
-    private DependsOnValidator(List<RawService> services, ErrorCollector mistakes) {
+    private DependsOnValidator(List<DecodedServiceEntry> services, ErrorCollector mistakes) {
         this.mistakes = mistakes;
         services.forEach(service ->
                 parents.putIfAbsent(service.name().value(), service.keys().list(ServiceSchema.DEPENDS_ON)));
     }
 
-    static void check(List<RawService> services, ErrorCollector mistakes) {
+    static void check(List<DecodedServiceEntry> services, ErrorCollector mistakes) {
         DependsOnValidator dependencies = new DependsOnValidator(services, mistakes);
         dependencies.parents.forEach(dependencies::checkNames);
         dependencies.checkCycles();

@@ -38,12 +38,12 @@ final class DiscoveredServiceOverrides {
         this.mistakes = mistakes;
     }
 
-    static boolean has(RawService service) {
+    static boolean has(DecodedServiceEntry service) {
         return service.section() == ServicesYamlSection.HTTP && !service.keys().has(ServiceSchema.BACKENDS);
     }
 
     /** Adds an entry without backends, with its check if it has one. */
-    void add(RawService service, Optional<Check> check) {
+    void add(DecodedServiceEntry service, Optional<Check> check) {
         if (!expected) {
             mistakes.add(
                     service.name(),
@@ -74,7 +74,7 @@ final class DiscoveredServiceOverrides {
         return all;
     }
 
-    private Optional<Check.Http> overHttp(Check check, RawService service) {
+    private Optional<Check.Http> overHttp(Check check, DecodedServiceEntry service) {
         if (check instanceof Check.Http http && !http.common().elsewhere()) {
             return Optional.of(http);
         }

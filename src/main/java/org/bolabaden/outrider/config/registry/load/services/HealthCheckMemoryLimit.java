@@ -36,7 +36,7 @@ final class HealthCheckMemoryLimit {
     }
 
     /** Counts a check, or one part of a combined check, for all backends of the service. */
-    void add(RawService service, Check check) {
+    void add(DecodedServiceEntry service, Check check) {
         if (isExhausted()) {
             return;
         }

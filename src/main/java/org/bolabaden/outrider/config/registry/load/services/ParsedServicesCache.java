@@ -32,7 +32,7 @@ public final class ParsedServicesCache {
      * @param begin the offset of the line that has its name
      * @param end the offset of the next service's line; -1 if the service may not be cut out
      */
-    private record Entry(RawService service, int begin, int end) {
+    private record Entry(DecodedServiceEntry service, int begin, int end) {
         Entry moved(int by) {
             return new Entry(service, begin + by, end + by);
         }
@@ -48,7 +48,7 @@ public final class ParsedServicesCache {
         return mostValues;
     }
 
-    public List<RawService> services() {
+    public List<DecodedServiceEntry> services() {
         return entries.stream().map(Entry::service).toList();
     }
 
@@ -142,14 +142,14 @@ public final class ParsedServicesCache {
          * @param linesWithFiles the lines that name a file. Whether that is allowed depends on the disk, so it is judged at each load
          */
         public Optional<ParsedServicesCache> complete(
-                List<RawService> decoded, int values, NavigableSet<Integer> linesWithFiles) {
+                List<DecodedServiceEntry> decoded, int values, NavigableSet<Integer> linesWithFiles) {
             int[] lineEnds = offsets(whole, '\n').toArray();
             boolean standAlone = !refersToOtherLines(whole);
             List<Entry> all = new ArrayList<>();
             int run = 0;
             for (int at = 0; at < decoded.size(); at++) {
-                RawService service = decoded.get(at);
-                RawService next = decoded.get(Math.min(at + 1, decoded.size() - 1));
+                DecodedServiceEntry service = decoded.get(at);
+                DecodedServiceEntry next = decoded.get(Math.min(at + 1, decoded.size() - 1));
                 int begin = standAlone ? begin(service, lineEnds) : -1;
                 boolean bounded = begin >= 0 && follows(next, service);
                 int end = bounded
@@ -170,13 +170,13 @@ public final class ParsedServicesCache {
                     : Optional.empty();
         }
 
-        private static boolean spans(List<Entry> run, RawService service, int begin, int end) {
+        private static boolean spans(List<Entry> run, DecodedServiceEntry service, int begin, int end) {
             return run.getFirst().begin == begin
                     && run.getLast().begin == end
                     && run.getFirst().service.section() == service.section();
         }
 
-        private static boolean follows(RawService next, RawService service) {
+        private static boolean follows(DecodedServiceEntry next, DecodedServiceEntry service) {
             return next.section() == service.section()
                     && line(next) > line(service)
                     && next.readsOf().isEmpty()
@@ -184,7 +184,7 @@ public final class ParsedServicesCache {
         }
 
         /** Returns the offset of the service's line, or -1 if anything stands before its name there. */
-        private int begin(RawService service, int[] lineEnds) {
+        private int begin(DecodedServiceEntry service, int[] lineEnds) {
             int begin = line(service) == 1 ? 0 : lineEnds[line(service) - 2] + 1;
             return whole.substring(begin, begin + service.name().place().column() - 1)
                             .isBlank()
@@ -192,7 +192,7 @@ public final class ParsedServicesCache {
                     : -1;
         }
 
-        private static int line(RawService service) {
+        private static int line(DecodedServiceEntry service) {
             return service.name().place().line();
         }
     }

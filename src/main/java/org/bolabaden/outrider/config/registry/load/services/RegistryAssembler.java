@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.BackendProtocol;
 import org.bolabaden.outrider.config.registry.DiscoveredHostnameSettings;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.HaproxyBackendOverride;
-import org.bolabaden.outrider.config.registry.MachineAddresses;
+import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -48,7 +48,7 @@ public final class RegistryAssembler {
 
     private final NodeSettings settings;
     private final ErrorCollector mistakes;
-    private final List<RawService> services = new ArrayList<>();
+    private final List<DecodedServiceEntry> services = new ArrayList<>();
     private final Map<NodeName, Node> nodes = new LinkedHashMap<>();
     private final DuplicateNameChecker nodeNames;
     private final ServiceOverlapValidator places;
@@ -72,7 +72,7 @@ public final class RegistryAssembler {
         this.checkMemory = new HealthCheckMemoryLimit(mistakes);
     }
 
-    public void add(RawRegistry file) {
+    public void add(DecodedServicesYamlFile file) {
         defaults = file.keys().get(RegistrySchema.DEFAULTS).orElse(defaults);
         discovered = file.keys().get(RegistrySchema.DISCOVERY).orElse(discovered);
         discovers |= file.keys().has(RegistrySchema.DISCOVERY);
@@ -93,7 +93,7 @@ public final class RegistryAssembler {
                 }
             }
         });
-        for (RawService service : file.services()) {
+        for (DecodedServiceEntry service : file.services()) {
             size += SERVICE_SIZE + service.keys().list(ServiceSchema.BACKENDS).size();
             if (isTooLarge()) {
                 mistakes.add(
@@ -123,7 +123,7 @@ public final class RegistryAssembler {
     public Registry build(String version, UnaryOperator<Service> shared) {
         places.claim(services);
         DependsOnValidator.check(services, mistakes);
-        MachineAddresses machine = MachineAddresses.read();
+        LocalInterfaceAddresses machine = LocalInterfaceAddresses.read();
         NodeLookup lookup = new NodeLookup(nodes.values(), directHosts(), settings.node(), machine::has);
         ProxyLoopDetector binds = ProxyLoopDetector.here(settings, machine::has);
         Map<ServiceName, Service> built = new LinkedHashMap<>();
@@ -158,7 +158,7 @@ public final class RegistryAssembler {
     }
 
     private Map<String, HaproxyBackendOverride> entries(NodeLookup lookup) {
-        HaproxyBackendOverrides entries = new HaproxyBackendOverrides(followsHaproxy(), mistakes);
+        HaproxyBackendOverrideCollector entries = new HaproxyBackendOverrideCollector(followsHaproxy(), mistakes);
         services.stream()
                 .filter(entries::accepts)
                 .takeWhile(_ -> !checkMemory.isExhausted())
@@ -187,17 +187,17 @@ public final class RegistryAssembler {
                 .toList();
     }
 
-    private Optional<Service> build(RawService service, NodeLookup lookup, Map<ServiceName, Service> earlier) {
+    private Optional<Service> build(DecodedServiceEntry service, NodeLookup lookup, Map<ServiceName, Service> earlier) {
 
         return service.readsOf().isEmpty()
                 ? Optional.of(build(service, lookup))
-                : new PrimarySettingsResolver(lookup, mistakes)
+                : new PrimaryDetectionResolver(lookup, mistakes)
                         .readPool(
                                 service,
                                 service.readsOf().flatMap(of -> Optional.ofNullable(earlier.get(of.service()))));
     }
 
-    private Service build(RawService service, NodeLookup lookup) {
+    private Service build(DecodedServiceEntry service, NodeLookup lookup) {
         DecodedValueLookup keys = service.keys();
         Check check = check(service, lookup);
         BackendProtocol wire = BackendProtocolSchema.of(service, check);
@@ -222,7 +222,7 @@ public final class RegistryAssembler {
                 service.boundPort(),
                 keys.value(ServiceSchema.BALANCE),
                 keys.get(ServiceSchema.CACHE),
-                new PrimarySettingsResolver(lookup, mistakes).source(keys, check, backends),
+                new PrimaryDetectionResolver(lookup, mistakes).source(keys, check, backends),
                 keys.list(ServiceSchema.DEPENDS_ON).stream()
                         .map(ValueWithPosition::value)
                         .toList(),
@@ -239,7 +239,7 @@ public final class RegistryAssembler {
                 keys.get(ServiceSchema.STANDBYS));
     }
 
-    private Check check(RawService service, NodeLookup lookup) {
+    private Check check(DecodedServiceEntry service, NodeLookup lookup) {
         DeclaredHealthCheck own = service.keys().get(ServiceSchema.CHECK).orElse(DeclaredHealthCheck.NOTHING);
         DeclaredHealthCheck all =
                 RegistrySchema.inherited(defaults, service.section()).under(own);
@@ -266,7 +266,7 @@ public final class RegistryAssembler {
                 parts);
     }
 
-    private Check part(DeclaredHealthCheck ground, DeclaredHealthCheck written, RawService service, NodeLookup lookup) {
+    private Check part(DeclaredHealthCheck ground, DeclaredHealthCheck written, DecodedServiceEntry service, NodeLookup lookup) {
         DeclaredHealthCheck whole = ground.under(written);
         CheckKind kind = whole.kind().orElseThrow();
         if (written.kind().isEmpty()) {
@@ -275,7 +275,7 @@ public final class RegistryAssembler {
         return single(whole, kind, service, lookup);
     }
 
-    private Check single(DeclaredHealthCheck check, CheckKind kind, RawService service, NodeLookup lookup) {
+    private Check single(DeclaredHealthCheck check, CheckKind kind, DecodedServiceEntry service, NodeLookup lookup) {
         Check made =
                 check.resolve(kind, service.name(), settings.healthChecks().schedule(), lookup::addressOf, mistakes);
         checkMemory.add(service, made);

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
 import org.bolabaden.outrider.config.registry.load.checks.DeclaredHealthCheck;
-import org.bolabaden.outrider.config.registry.load.common.PolicyRestrictedValueSchema;
+import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedValueSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -33,7 +33,7 @@ public final class RegistrySchema {
             "More files with the same keys, relative to this one. `*`, `?`, `[]` and `**` are allowed.");
     static final Key<String> ADDRESS = Key.optional(
             "address",
-            PolicyRestrictedValueSchema.host(ScalarSchemas.HOST),
+            PermissionCheckedValueSchema.host(ScalarSchemas.HOST),
             "Where the node is reached, if not by its name.");
     static final Key<List<DictionarySchema.Row<String, DecodedValueLookup>>> NODES = Key.optional(
             "nodes",
@@ -79,14 +79,14 @@ public final class RegistrySchema {
                     + " provider, or a DNS record for each node that has the service";
 
     /** The schema of services.yaml itself. */
-    public static final FixedKeyMappingSchema<RawRegistry> ROOT = FixedKeyMappingSchema.checked(
+    public static final FixedKeyMappingSchema<DecodedServicesYamlFile> ROOT = FixedKeyMappingSchema.checked(
                     "a file that begins with version: 1",
                     List.of(VERSION, INCLUDE, ALLOW_SHRINK, NODES, DEFAULTS, DISCOVERY, HTTP, TCP),
                     RegistrySchema::build)
             .refusing(Map.of("udp", NO_UDP));
 
     /** The schema of a file that services.yaml includes. */
-    public static final FixedKeyMappingSchema<RawRegistry> INCLUDED = FixedKeyMappingSchema.checked(
+    public static final FixedKeyMappingSchema<DecodedServicesYamlFile> INCLUDED = FixedKeyMappingSchema.checked(
                     "a mapping with http, tcp, nodes or include",
                     List.of(VERSION, INCLUDE, NODES, HTTP, TCP),
                     RegistrySchema::build)
@@ -117,21 +117,21 @@ public final class RegistrySchema {
                 .under(defaults.get(own).orElse(DeclaredHealthCheck.NOTHING));
     }
 
-    private static Optional<RawRegistry> build(DecodedMapping fields) {
-        List<RawService> services = new ArrayList<>();
+    private static Optional<DecodedServicesYamlFile> build(DecodedMapping fields) {
+        List<DecodedServiceEntry> services = new ArrayList<>();
         fields.list(HTTP).forEach(row -> services.add(service(ServicesYamlSection.HTTP, row)));
         fields.list(TCP).forEach(row -> {
-            RawService service = service(ServicesYamlSection.TCP, row);
+            DecodedServiceEntry service = service(ServicesYamlSection.TCP, row);
             services.add(service);
             row.value()
                     .located(RedisPrimarySchema.READ_POOL)
                     .flatMap(pool -> readPool(service, pool, fields.where().mistakes()))
                     .ifPresent(services::add);
         });
-        return Optional.of(new RawRegistry(fields, List.copyOf(services)));
+        return Optional.of(new DecodedServicesYamlFile(fields, List.copyOf(services)));
     }
 
-    private static RawService service(
+    private static DecodedServiceEntry service(
             ServicesYamlSection section, DictionarySchema.Row<String, DecodedValueLookup> row) {
         ValueWithPosition<String> name = row.name();
         // A wildcard cannot be a name in HAProxy, a metric or a URL. So it becomes the service's host, and the service
@@ -141,7 +141,7 @@ public final class RegistrySchema {
                                 SiteSchema.HOSTS, new ValueWithPosition<>(List.of(name), name.place(), name.path()))
                         .under(row.value())
                 : row.value().detached();
-        return new RawService(
+        return new DecodedServiceEntry(
                 new ValueWithPosition<>(new ServiceName(HostPattern.sample(name.value())), name.place(), name.path()),
                 section,
                 row.value().located(ServiceSchema.PORT),
@@ -149,8 +149,8 @@ public final class RegistrySchema {
                 Optional.empty());
     }
 
-    private static Optional<RawService> readPool(
-            RawService service, ValueWithPosition<DecodedValueLookup> pool, ErrorCollector mistakes) {
+    private static Optional<DecodedServiceEntry> readPool(
+            DecodedServiceEntry service, ValueWithPosition<DecodedValueLookup> pool, ErrorCollector mistakes) {
         ServiceName primary = service.name().value();
         String name = primary.value() + ENDING;
         if (ServiceSchema.TCP_NAME.parse(name).isEmpty()) {
@@ -160,11 +160,11 @@ public final class RegistrySchema {
                             + (ServiceSchema.LONGEST_NAME - ENDING.length()) + " characters");
             return Optional.empty();
         }
-        return Optional.of(new RawService(
+        return Optional.of(new DecodedServiceEntry(
                 new ValueWithPosition<>(new ServiceName(name), pool.place(), pool.path()),
                 ServicesYamlSection.TCP,
                 pool.value().located(RedisPrimarySchema.PORT),
                 service.keys(),
-                Optional.of(new RawService.ReadsOf(primary, pool.value().get(RedisPrimarySchema.MAX_LAG)))));
+                Optional.of(new DecodedServiceEntry.ReadsOf(primary, pool.value().get(RedisPrimarySchema.MAX_LAG)))));
     }
 }

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.load.checks.RedisCheckSchema;
 import org.bolabaden.outrider.config.registry.load.checks.TlsOptionsSchema;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
-import org.bolabaden.outrider.config.registry.load.common.PolicyRestrictedValueSchema;
+import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedValueSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
@@ -35,7 +35,7 @@ final class SentinelSchema {
     private static final Key<List<ValueWithPosition<Endpoint>>> SENTINELS = Key.required(
             "sentinels",
             new ListSchema<>(
-                    new PolicyRestrictedValueSchema<>(
+                    new PermissionCheckedValueSchema<>(
                                     ScalarSchemas.ENDPOINT, (limits, sentinel) -> limits.ofHost(sentinel.host()))
                             .located(),
                     1,

@@ -42,9 +42,9 @@ final class ServiceOverlapValidator {
      * Reports services that conflict over a name, host, path or port. All service names are registered first, so that a
      * clash between a name and an alias is reported at the alias.
      */
-    void claim(List<RawService> services) {
+    void claim(List<DecodedServiceEntry> services) {
         Set<String> partly = new HashSet<>();
-        for (RawService service : services) {
+        for (DecodedServiceEntry service : services) {
             String name = NodeLookup.lower(service.name().value().value());
             boolean own = names.claim(name, service.name());
             if (service.keys().has(SiteSchema.HOSTS)
@@ -64,7 +64,7 @@ final class ServiceOverlapValidator {
      *
      * @param partly the names of services that do not serve the whole host of the same name
      */
-    private void claimHosts(RawService service, Set<String> partly) {
+    private void claimHosts(DecodedServiceEntry service, Set<String> partly) {
         BiConsumer<String, ValueWithPosition<?>> whole =
                 (host, by) -> (partly.contains(host) ? hosts : names).claim(host, by);
         DecodedValueLookup keys = service.keys();
@@ -84,11 +84,11 @@ final class ServiceOverlapValidator {
                         .forEach(from -> whole.accept(from, new ValueWithPosition<>(from, all.place(), all.path()))));
     }
 
-    private void claimPaths(RawService service, String host, ValueWithPosition<?> by) {
+    private void claimPaths(DecodedServiceEntry service, String host, ValueWithPosition<?> by) {
         SiteSchema.paths(service.keys()).forEach(path -> paths.claim(host + path, by));
     }
 
-    private void claimPort(RawService service, ValueWithPosition<Integer> port) {
+    private void claimPort(DecodedServiceEntry service, ValueWithPosition<Integer> port) {
         List<ValueWithPosition<String>> asked = service.keys().list(SiteSchema.SNI);
         if (asked.isEmpty()) {
             ports.claim(port.value(), port);

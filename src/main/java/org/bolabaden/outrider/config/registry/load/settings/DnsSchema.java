@@ -72,7 +72,7 @@ final class DnsSchema {
     private static final Key<Boolean> PROXIED =
             ScalarSchemas.flag("proxied", false, "Have clients come through Cloudflare's proxy.");
     private static final Key<AddressSource> ADDRESS =
-            Key.required("address", DnsAddressSchema.FORM, "This node's public address, or where to find it.");
+            Key.required("address", DnsAddressSourceSchema.FORM, "This node's public address, or where to find it.");
     private static final Key<Boolean> ADOPT = ScalarSchemas.flag(
             "adopt",
             false,

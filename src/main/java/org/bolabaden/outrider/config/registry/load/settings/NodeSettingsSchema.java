@@ -2,7 +2,7 @@ package org.bolabaden.outrider.config.registry.load.settings;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.MachineName;
+import org.bolabaden.outrider.config.registry.LocalHostnameReader;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.services.DiscoverySchema;
@@ -73,7 +73,7 @@ public final class NodeSettingsSchema {
             Key.optional("status_page", StatusPageSchema.FORM, "A public status page and badges. Default: none.");
     private static final Key<ServicesYamlPermissions> REGISTRY_MAY = Key.optional(
             "registry_may",
-            ServicesYamlPrivilegesSchema.FORM,
+            ServicesYamlPermissionsSchema.FORM,
             "What services.yaml may do on this node besides naming services. Whatever is not listed is forbidden."
                     + " Default: everything.");
 
@@ -98,7 +98,7 @@ public final class NodeSettingsSchema {
                     REGISTRY_MAY,
                     STATE_DIR),
             fields -> new NodeSettings(
-                    fields.get(NODE).map(NodeName::new).orElseGet(MachineName::read),
+                    fields.get(NODE).map(NodeName::new).orElseGet(LocalHostnameReader::read),
                     fields.has(NODE),
                     fields.get(SOURCE).orElseGet(() -> fields.where().file().resolve(fields.value(SOURCE))),
                     fields.list(TEMPLATES),

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Pace
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Selection;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Target;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
+import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
 import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
-import org.bolabaden.outrider.support.observe.AlarmType;
+import org.bolabaden.outrider.support.observe.AlertType;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 import org.bolabaden.outrider.support.observe.Event.Level;
 import org.bolabaden.outrider.support.observe.EventNames;
@@ -159,9 +159,9 @@ final class NotifySchema {
      * Refuses an unknown event name. A misspelt name would never match, and the missing notifications would go
      * unnoticed.
      */
-    private static Optional<String> event(ValueWithPosition<String> name, DecodeContext where) {
+    private static Optional<String> event(ValueWithPosition<String> name, YamlDecodeCursor where) {
         List<String> known = Stream.concat(
-                        EventNames.ALL.stream(), Stream.of(AlarmType.values()).map(AlarmType::word))
+                        EventNames.ALL.stream(), Stream.of(AlertType.values()).map(AlertType::word))
                 .toList();
         if (known.contains(name.value())) {
             return Optional.of(name.value());
@@ -175,7 +175,7 @@ final class NotifySchema {
 
     /** Returns the receivers, and reports any two that have the same name. */
     private static Optional<List<NotificationReceiver>> distinct(
-            ValueWithPosition<List<ValueWithPosition<NotificationReceiver>>> written, DecodeContext where) {
+            ValueWithPosition<List<ValueWithPosition<NotificationReceiver>>> written, YamlDecodeCursor where) {
         Set<String> names = new HashSet<>();
         written.value().stream()
                 .filter(receiver -> !names.add(receiver.value().name()))

@@ -82,8 +82,8 @@ final class PeersSchema {
                     CERTIFICATE,
                     KEY,
                     OBSERVERS,
-                    PeerStoreSchema.REDIS,
-                    PeerStoreSchema.ETCD),
+                    PeerStateStoreSchema.REDIS,
+                    PeerStateStoreSchema.ETCD),
             PeersSchema::build);
 
     private enum Via {
@@ -96,8 +96,8 @@ final class PeersSchema {
 
     private static Peers build(DecodedMapping fields) {
         Via via = fields.value(VIA);
-        refuseUnless(via == Via.REDIS, PeerStoreSchema.REDIS, fields);
-        refuseUnless(via == Via.ETCD, PeerStoreSchema.ETCD, fields);
+        refuseUnless(via == Via.REDIS, PeerStateStoreSchema.REDIS, fields);
+        refuseUnless(via == Via.ETCD, PeerStateStoreSchema.ETCD, fields);
         return new Peers(
                 fields.list(LIST),
                 fields.value(INTERVAL),
@@ -106,8 +106,8 @@ final class PeersSchema {
                 TlsOptionsSchema.credentials(fields, CERTIFICATE, KEY),
                 switch (via) {
                     case HTTP -> Optional.empty();
-                    case REDIS -> Optional.of(fields.get(PeerStoreSchema.REDIS).orElse(PeerStoreSchema.REDIS_DEFAULT));
-                    case ETCD -> Optional.of(fields.get(PeerStoreSchema.ETCD).orElse(PeerStoreSchema.ETCD_DEFAULT));
+                    case REDIS -> Optional.of(fields.get(PeerStateStoreSchema.REDIS).orElse(PeerStateStoreSchema.REDIS_DEFAULT));
+                    case ETCD -> Optional.of(fields.get(PeerStateStoreSchema.ETCD).orElse(PeerStateStoreSchema.ETCD_DEFAULT));
                 },
                 fields.value(OBSERVERS));
     }

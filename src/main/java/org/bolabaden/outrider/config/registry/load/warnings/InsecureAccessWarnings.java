@@ -14,10 +14,10 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.settings.HaproxySchema;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
 import org.bolabaden.outrider.config.registry.values.LoopbackHostMatcher;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.secret.UnsafeFileWriteAccess;
+import org.bolabaden.outrider.support.secret.UntrustedWritablePath;
 
 /**
  * Warns of settings and files that give access to too many people. Each warning names the setting, who can do what, and
@@ -35,12 +35,12 @@ public final class InsecureAccessWarnings {
      * Returns the warnings that follow from the configuration alone: who can reach this node's API, and what a
      * distributed registry may do.
      */
-    public static List<String> of(NodeSettings settings, Registry registry, RegistryDistributionSettings distribution) {
+    public static List<String> of(NodeSettings settings, Registry registry, ServicesYamlSyncSettings distribution) {
         InsecureAccessWarnings advice = new InsecureAccessWarnings(settings);
         advice.checkApi();
         advice.checkPeers(registry);
         advice.checkForwardedHeaders();
-        if (distribution.method() != RegistryDistributionSettings.Method.NONE
+        if (distribution.method() != ServicesYamlSyncSettings.Method.NONE
                 && settings.registryMay().isEmpty()) {
             advice.warn(
                     "registry_may",
@@ -49,7 +49,7 @@ public final class InsecureAccessWarnings {
                             + ") may run commands and read files on this node; expected 'registry_may: nothing' in watcher.yaml,"
                             + " or only the permissions that services.yaml needs");
         }
-        if (distribution.method() == RegistryDistributionSettings.Method.PEERS
+        if (distribution.method() == ServicesYamlSyncSettings.Method.PEERS
                 && settings.peers().tokenFile().isEmpty()) {
             advice.warn(
                     "peers.token_file",
@@ -131,7 +131,7 @@ public final class InsecureAccessWarnings {
             NodeSettings settings,
             Registry registry,
             Collection<Path> files,
-            Function<Path, Optional<UnsafeFileWriteAccess>> writers) {
+            Function<Path, Optional<UntrustedWritablePath>> writers) {
         InsecureAccessWarnings advice = new InsecureAccessWarnings(settings);
         Set<Path> reported = new HashSet<>();
         Look look = (setting, path, consequence) -> writers.apply(path)
@@ -145,7 +145,7 @@ public final class InsecureAccessWarnings {
                 .map(NodeSettings.Template::input)
                 .filter(Predicate.not(input -> input.startsWith(NodeSettings.Template.BUILTIN)))
                 .forEach(input -> look.at("templates", Path.of(input), "write the proxies' configuration"));
-        for (Map.Entry<String, Path> secret : SecretPaths.of(settings, registry).entrySet()) {
+        for (Map.Entry<String, Path> secret : SecretFilePaths.of(settings, registry).entrySet()) {
             // Only the directory is checked here. A secret file that others can write is refused and reported
             // elsewhere.
             Path directory = secret.getValue().toAbsolutePath().resolveSibling("");

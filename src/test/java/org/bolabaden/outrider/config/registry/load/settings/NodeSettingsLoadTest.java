@@ -73,7 +73,7 @@ class NodeSettingsLoadTest {
                 .contains(directory.resolve("run/admin.sock").toString());
         assertThat(settings.haproxy().masterSocket()).contains("127.0.0.1:9999");
         assertThat(settings.healthChecks().jitter()).isEqualTo(0.25);
-        assertThat(settings.peers().store()).contains(PeerStoreSchema.REDIS_DEFAULT);
+        assertThat(settings.peers().store()).contains(PeerStateStoreSchema.REDIS_DEFAULT);
     }
 
     @Test

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.RegistryDistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.support.secret.UnsafeFileWriteAccess;
+import org.bolabaden.outrider.support.secret.UntrustedWritablePath;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,8 +24,8 @@ class InsecureAccessWarningsTest {
         ConfigurationFiles files = new ConfigurationFiles(directory)
                 .with("watcher.yaml", "node: node1", "discovery: {}", "api: {listen: '10.8.0.1:1', token_file: t}")
                 .with("services.yaml", "version: 1", "nodes: {node1: {}, node2: {}}");
-        RegistryDistributionSettings none =
-                new RegistryDistributionSettings(RegistryDistributionSettings.Method.NONE, Optional.empty());
+        ServicesYamlSyncSettings none =
+                new ServicesYamlSyncSettings(ServicesYamlSyncSettings.Method.NONE, Optional.empty());
 
         assertThat(InsecureAccessWarnings.of(files.read().settings(), files.registry(), none))
                 .singleElement()
@@ -56,8 +56,8 @@ class InsecureAccessWarningsTest {
         if (watcher.startsWith("{")) {
             files.with("watcher.yaml", watcher.replaceFirst("\\{", "{node: node1, "));
         }
-        RegistryDistributionSettings distribution = new RegistryDistributionSettings(
-                RegistryDistributionSettings.Method.valueOf(method.toUpperCase(java.util.Locale.ROOT)),
+        ServicesYamlSyncSettings distribution = new ServicesYamlSyncSettings(
+                ServicesYamlSyncSettings.Method.valueOf(method.toUpperCase(java.util.Locale.ROOT)),
                 Optional.empty());
 
         List<String> lines = InsecureAccessWarnings.of(files.read().settings(), files.registry(), distribution);
@@ -78,8 +78,8 @@ class InsecureAccessWarningsTest {
         ConfigurationFiles files = new ConfigurationFiles(directory)
                 .with("watcher.yaml", "api: {token_file: /srv/secrets/token}", "state_dir: /srv/state")
                 .with("services.yaml", "version: 1");
-        UnsafeFileWriteAccess open =
-                new UnsafeFileWriteAccess(Path.of("/srv"), "everybody on this machine", "chmod o-w /srv");
+        UntrustedWritablePath open =
+                new UntrustedWritablePath(Path.of("/srv"), "everybody on this machine", "chmod o-w /srv");
 
         List<String> lines = InsecureAccessWarnings.ofFiles(
                 files.read().settings(),

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.MachineName;
+import org.bolabaden.outrider.config.registry.LocalHostnameReader;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -118,7 +118,7 @@ class OwnNodeTest {
                 .startsWith("node: no backend is local")
                 .contains("node1.example.org, node2.example.org");
         assertThat(advice("edge.example.org", BOTH)).isEmpty();
-        assertThat(advice("", BOTH, MachineName.read() + ": {}")).isEmpty();
+        assertThat(advice("", BOTH, LocalHostnameReader.read() + ": {}")).isEmpty();
     }
 
     @Test

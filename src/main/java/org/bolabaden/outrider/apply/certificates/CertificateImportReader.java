@@ -1,0 +1,163 @@
+package org.bolabaden.outrider.apply.certificates;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
+import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
+import org.bolabaden.outrider.support.files.FileErrorMessages;
+import org.bolabaden.outrider.support.secret.RegularFileReader;
+import org.bolabaden.outrider.support.secret.SecretFile;
+import org.bolabaden.outrider.support.tls.PemFiles;
+import org.bolabaden.outrider.support.tls.SystemTrustManager;
+
+/**
+ * Reads {@code certificates.import_dir}. Its files are read only after two scans in a row found them unchanged, so that
+ * a half-written pair of certificate and key is not reported as a fault. The class is not thread-safe.
+ */
+final class CertificateImportReader {
+    private static final int LARGEST = 1024 * 1024;
+    private static final Duration SAME_RUN = Duration.ofMinutes(1);
+
+    private final Path directory;
+    private final CertificateOrigin origin;
+    private final List<Path> caFiles;
+    private Optional<ImportDirectoryListing> seen = Optional.empty();
+    private Optional<ImportDirectoryListing> read = Optional.empty();
+    private Map<CertificateWithKey, Path> found = Map.of();
+    private List<CertificateFault> faults = List.of();
+    private List<CertificateFault> early = List.of();
+
+    /**
+     * Creates the reader without looking at the directory.
+     *
+     * @param caFiles the files with the authorities that the operator has named besides the host's
+     */
+    CertificateImportReader(Path directory, NodeName node, List<Path> caFiles) {
+        this.directory = directory;
+        this.origin = CertificateOrigin.importedBy(node);
+        this.caFiles = List.copyOf(caFiles);
+    }
+
+    /** Scans the directory and returns its certificates, except those that are not valid yet. */
+    List<CertificateWithKey> look(Instant now) {
+        ImportDirectoryListing files = ImportDirectoryListing.in(directory);
+        if (seen.map(ImportDirectoryListing::expected).equals(Optional.of(files.expected()))
+                && !read.equals(Optional.of(files))) {
+            read(files, now);
+            read = Optional.of(files);
+        }
+        seen = Optional.of(files);
+        early = found.entrySet().stream()
+                .filter(one -> one.getKey().facts().notBefore().isAfter(now.plus(CertificateRanking.CLOCK_SLACK)))
+                .map(one -> new CertificateFault(
+                        one.getValue().toString(),
+                        one.getValue() + " is not imported yet",
+                        "its validity begins at " + one.getKey().facts().notBefore(),
+                        "Outrider imports it then. If that time has passed, set this machine's clock."))
+                .toList();
+        return found.keySet().stream()
+                .filter(one -> !one.facts().notBefore().isAfter(now))
+                .toList();
+    }
+
+    /** Returns whether the files have changed and will be read after another scan. */
+    boolean isChanging() {
+        return !seen.equals(read);
+    }
+
+    List<CertificateFault> faults() {
+        return Stream.concat(faults.stream(), early.stream()).toList();
+    }
+
+    private void read(ImportDirectoryListing files, Instant now) {
+        Map<Path, ParsedPem> texts = new TreeMap<>();
+        Map<Path, String> refused = new TreeMap<>(files.unreadable());
+        for (Path file : files.stamps().keySet()) {
+            try {
+                text(file).ifPresent(pem -> texts.put(file, pem));
+            } catch (IOException failed) {
+                refused.put(file, FileErrorMessages.words(failed));
+            } catch (UnusableCertificateException unusable) {
+                refused.put(file, String.valueOf(unusable.getMessage()));
+            }
+        }
+        CertificateKeyMatcher pairs = new CertificateKeyMatcher(texts, origin, now);
+        found = new LinkedHashMap<>();
+        pairs.found().forEach(one -> found.put(one, pairs.fileOf(one)));
+        refused.keySet().removeIf(this::isUnpacked);
+        refused.putAll(pairs.refused());
+        MissingChainOrCertificateFinder gaps = new MissingChainOrCertificateFinder(directory, texts, pairs);
+        gaps.lonelyKeys(refused.keySet())
+                .forEach(file ->
+                        refused.put(file, "no certificate in the directory belongs to its key; add the certificate"));
+        faults = Stream.concat(
+                        refused.entrySet().stream().map(file -> notImported(file.getKey(), file.getValue())),
+                        gaps.withoutChain(this::hasKnownRoot, now).stream())
+                .toList();
+    }
+
+    private static CertificateFault notImported(Path file, String why) {
+        return new CertificateFault(
+                file.toString(),
+                file + " is not imported",
+                why,
+                "Correct or remove it. The fleet's current certificates stay in use.");
+    }
+
+    /**
+     * Returns true for a packed file such as shop.pfx beside an imported shop.pem that is about as new. lego writes
+     * both at once. A packed file that is newer may be a renewal.
+     */
+    private boolean isUnpacked(Path packed) {
+        return CertificateFileParser.isPacked(packed)
+                && found.values().stream()
+                        .filter(file -> CertificateFileParser.stem(file.toString())
+                                .equals(CertificateFileParser.stem(packed.toString())))
+                        .anyMatch(file -> file.toFile().lastModified() + SAME_RUN.toMillis()
+                                >= packed.toFile().lastModified());
+    }
+
+    private boolean hasKnownRoot(X509Certificate leaf) {
+        return SystemTrustManager.knowsIssuer(leaf) || caFiles.stream().anyMatch(file -> hasRootOf(file, leaf));
+    }
+
+    private static boolean hasRootOf(Path caFile, X509Certificate leaf) {
+        try {
+            return PemFiles.chain(caFile).stream()
+                    .anyMatch(root -> CertificateValidator.isRoot(root)
+                            && root.getSubjectX500Principal().equals(leaf.getIssuerX500Principal()));
+        } catch (PemFiles.UnreadableException reportedElsewhere) {
+            return false;
+        }
+    }
+
+    private static Optional<ParsedPem> text(Path file) throws IOException, UnusableCertificateException {
+        Optional<ParsedPem> pem = CertificateFileParser.read(file, content(file));
+        if (pem.isPresent() && !pem.get().keys().isEmpty()) {
+            SecretFile.requireKept(file);
+        }
+        return pem;
+    }
+
+    /** A file that cannot be read counts as empty, unless its name says that Outrider needs its content. */
+    private static byte[] content(Path file) throws IOException {
+        try {
+            return RegularFileReader.bytes(file, LARGEST);
+        } catch (IOException unreadable) {
+            if (CertificateFileParser.isExpected(file) && !CertificateFileParser.isPacked(file)) {
+                throw unreadable;
+            }
+            return new byte[0];
+        }
+    }
+}

@@ -1,0 +1,255 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.certificates.CertificateOrderService;
+import org.bolabaden.outrider.apply.certificates.FleetCertificateRepository;
+import org.bolabaden.outrider.apply.certificates.order.acme.AcmeServerClock;
+import org.bolabaden.outrider.apply.certificates.order.wanted.HostNamesNeedingCertificates;
+import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
+import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificates;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.fleet.routing.names.RequestedHostsAndPorts;
+import org.bolabaden.outrider.fleet.traefik.AcmeChallengeReachability;
+import org.bolabaden.outrider.fleet.traefik.RouterWriter;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
+
+/**
+ * Orders the fleet's certificates while watcher.yaml has {@code certificates.email}; without it the stage is idle.
+ *
+ * <p>It has two threads. One orders, and waits for the authority and the DNS provider. The other follows the peers meanwhile, so that this node
+ * answers their challenges and tells them what it wants.
+ */
+public final class CertificateOrderingStage implements Stage, CertificateOrderService {
+    private static final Duration AT_REST = Duration.ofMinutes(1);
+    private static final Duration CLOSING = Duration.ofSeconds(1);
+    private static final Duration LONGEST_ROUND = Duration.ofMinutes(20);
+
+    private final FleetCertificateRepository fleet;
+    private final PeerAcmeAccountVerifier proofs;
+    private final Supplier<PlannedRouting> routing;
+    private final Supplier<Optional<TraefikConfig>> traefik;
+    private final MemoizedResult<List<RequiredCertificate>> wanted = new MemoizedResult<>();
+    private final AcmeServerClock clock;
+    private final OrderStateFiles files;
+    private final OrderEvents outcomes;
+    private final Http01ChallengeRoute challengeRoute;
+    private final Supplier<ChallengeSolverDependencies> challengeTypes;
+    private final PeriodicWorker orderer;
+    private final PeriodicWorker follower;
+    private volatile Optional<Configuration> running = Optional.empty();
+    private volatile Optional<OrderCoordinator> desk = Optional.empty();
+    private volatile boolean working;
+    // Only the ordering thread sets this field.
+    private volatile Optional<OrderRunner> rounds = Optional.empty();
+
+    /**
+     * Creates the stage without ordering anything.
+     *
+     * @param routing the last routing decision, with every name that anything asks for
+     * @param traefik that Traefik's configuration, if its API has shown it
+     * @param publicVertx the Vert.x instance that answers requests from the public
+     */
+    public CertificateOrderingStage(
+            FleetCertificateRepository fleet,
+            PeerAcmeAccountVerifier proofs,
+            Supplier<PlannedRouting> routing,
+            Supplier<Optional<TraefikConfig>> traefik,
+            RouterWriter routers,
+            Path stateDirectory,
+            Vertx publicVertx,
+            EventSink events,
+            AcmeServerClock clock) {
+        this(
+                fleet,
+                proofs,
+                routing,
+                traefik,
+                routers,
+                stateDirectory,
+                publicVertx,
+                events,
+                clock,
+                () -> ChallengeSolverDependencies.ofTheMachine(publicVertx));
+    }
+
+    CertificateOrderingStage(
+            FleetCertificateRepository fleet,
+            PeerAcmeAccountVerifier proofs,
+            Supplier<PlannedRouting> routing,
+            Supplier<Optional<TraefikConfig>> traefik,
+            RouterWriter routers,
+            Path stateDirectory,
+            Vertx publicVertx,
+            EventSink events,
+            AcmeServerClock clock,
+            Supplier<ChallengeSolverDependencies> challengeTypes) {
+        this.fleet = fleet;
+        this.proofs = proofs;
+        this.routing = routing;
+        this.traefik = traefik;
+        this.clock = clock;
+        this.challengeTypes = challengeTypes;
+        this.files = new OrderStateFiles(stateDirectory, events);
+        this.outcomes = new OrderEvents(events);
+        this.challengeRoute = new Http01ChallengeRoute(publicVertx, routers, events);
+        Consumer<Throwable> fault =
+                bug -> events.emit(Event.error("certificate_order_fault").reason(bug.toString()));
+        this.orderer =
+                new PeriodicWorker("certificate-orders", LONGEST_ROUND, AT_REST, Duration.ZERO, this::order, fault);
+        this.follower = new PeriodicWorker(
+                "certificate-challenges", AT_REST.multipliedBy(2), AT_REST, Duration.ZERO, this::follow, fault);
+    }
+
+    @Override
+    public void configure(Configuration now) {
+        running = Optional.of(now);
+        if (!working && settings(now).isPresent()) {
+            working = true;
+            follower.start();
+            orderer.start();
+        }
+        changed();
+    }
+
+    private static Optional<CertificateSettings> settings(Configuration of) {
+        return of.settings().certificates().filter(settings -> settings.email().isPresent());
+    }
+
+    @Override
+    public void changed() {
+        if (working) {
+            follower.wake();
+            orderer.wake();
+        }
+    }
+
+    /**
+     * Orders the certificates that are due, and returns the pause until the next round. Only this thread replaces the
+     * {@link OrderCoordinator} when the settings change, so that this never happens while a certificate is issued.
+     */
+    private Duration order() throws InterruptedException {
+        Configuration now = running.orElseThrow();
+        Optional<CertificateSettings> settings = settings(now);
+        if (settings.isEmpty()
+                ? desk.isPresent()
+                : desk.filter(open -> open.isFor(settings.get())).isEmpty()) {
+            desk = settings.map(other -> new OrderCoordinator(
+                    now.settings().node(), other, files, fleet, proofs, () -> wanted(other), clock));
+            clock.set(Optional.empty());
+            rounds.ifPresent(OrderRunner::dropAll);
+            follower.wake();
+        }
+        if (rounds.isEmpty()) {
+            rounds = Optional.of(new OrderRunner(fleet, challengeTypes.get(), outcomes, follower::wake, orderer::wake));
+        }
+        Duration pause = desk.isPresent() ? rounds.get().round(desk.get(), now.settings(), path(now)) : AT_REST;
+        outcomes.failing(desk.map(open ->
+                        OrderStatusList.failing(open.book(), open.watch().now()))
+                .orElse(Set.of()));
+        return pause;
+    }
+
+    private List<RequiredCertificate> wanted(CertificateSettings settings) {
+        Configuration now = running.orElseThrow();
+        RequestedHostsAndPorts names = routing.get().names();
+        TraefikConfig config = traefik.get().orElse(TraefikConfig.EMPTY);
+        return wanted.of(
+                List.of(now, names, config, settings),
+                () -> RequiredCertificates.of(
+                        HostNamesNeedingCertificates.of(now, names, config),
+                        now.registry().nameOf(now.settings().node()),
+                        now.settings().dns(),
+                        OrderRateLimits.isLetsEncrypt(settings.directory().toString())));
+    }
+
+    private AcmeChallengeReachability path(Configuration now) {
+        return new AcmeChallengeReachability(
+                now.settings().traefik(),
+                traefik.get().orElse(TraefikConfig.EMPTY),
+                !routing.get().passed().isEmpty());
+    }
+
+    private Duration follow() throws InterruptedException {
+        Optional<OrderCoordinator> open = desk;
+        open.ifPresentOrElse(OrderCoordinator::refresh, () -> fleet.publish(NodeCertificateInventory.NO_ORDERS));
+        Configuration now = running.orElseThrow();
+        challengeRoute.keep(
+                now,
+                path(now),
+                open.map(OrderCoordinator::book)
+                        .map(book ->
+                                PendingHttp01Challenges.of(book.report(), book.input().peers()))
+                        .orElseGet(TreeMap::new),
+                open.map(OrderCoordinator::book)
+                        .filter(book -> PendingHttp01Challenges.needPort(
+                                book.report(), book.input().peers()))
+                        .isPresent());
+        return AT_REST;
+    }
+
+    @Override
+    public List<Order> orders() {
+        return desk.map(open -> OrderStatusList.of(open.book(), open.watch().now()))
+                .orElse(List.of());
+    }
+
+    private Stream<CertificateDomains> failing() {
+        return orders().stream().filter(order -> order.failure().isPresent()).map(Order::names);
+    }
+
+    @Override
+    public List<CertificateDomains> renew(Optional<String> name) {
+        List<CertificateDomains> sets = desk.map(
+                        open -> open.book().force(set -> name.map(set::covers).orElse(true)))
+                .orElse(List.of());
+        changed();
+        return sets;
+    }
+
+    /** Adds the metrics of orders, which have no series on a node that orders nothing. */
+    public void register(DynamicSeriesMeters meters) {
+        meters.counters(
+                "outrider.certificate.orders",
+                "This node's certificate requests, by result.",
+                () -> desk.isPresent() ? outcomes.counts() : Map.of());
+        meters.gauge(
+                "outrider.certificate.orders.failing",
+                "Wanted certificates whose last request failed, at any node.",
+                () -> desk.map(open -> failing().count()));
+    }
+
+    @Override
+    public Stream<ThreadHeartbeat> heartbeats() {
+        return Stream.of(orderer.heartbeat(), follower.heartbeat());
+    }
+
+    @Override
+    public void close() {
+        orderer.close();
+        rounds.ifPresent(OrderRunner::cancelAll);
+        follower.stop(CLOSING);
+        follower.close();
+        challengeRoute.close();
+    }
+}

@@ -1,0 +1,128 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Node;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.traefik.AcmeChallengeReachability;
+import org.bolabaden.outrider.fleet.traefik.AcmeOrderChallengeRouters;
+import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
+import org.bolabaden.outrider.fleet.traefik.RouterWriter;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/**
+ * Maintains the route from this node's proxy to the {@link Http01ChallengeServer}. HAProxy's part of the route is in its
+ * rendered file. Only one thread may use it.
+ */
+final class Http01ChallengeRoute implements AutoCloseable {
+    private final Http01ChallengeServer listener;
+    private final RouterWriter writer;
+    private final EventSink events;
+    private Optional<String> fault = Optional.empty();
+    private volatile List<Path> routed = List.of();
+
+    Http01ChallengeRoute(Vertx vertx, RouterWriter writer, EventSink events) {
+        this.writer = writer;
+        this.listener = new Http01ChallengeServer(vertx);
+        this.events = events;
+    }
+
+    /**
+     * Brings the listener and Traefik's routers in line with the open challenges.
+     *
+     * @param validating whether a node has asked to go round the middlewares of the HTTP entry point now
+     */
+    void keep(
+            Configuration running,
+            AcmeChallengeReachability path,
+            SortedMap<String, String> thumbprintsByName,
+            boolean validating)
+            throws InterruptedException {
+        NodeSettings settings = running.settings();
+        Optional<Endpoint> at = CertificateSettings.challengeListener(settings);
+        List<Path> rendered = OutriderOwnedRouterFile.rendered(settings.templates());
+        listener.answerFor(thumbprintsByName, path);
+        try {
+            if (at.isPresent()) {
+                listener.listen(at.get());
+            } else {
+                listener.close();
+            }
+            if (at.isPresent() && !thumbprintsByName.isEmpty()) {
+                routed = rendered;
+                writer.keep(
+                        rendered,
+                        new AcmeOrderChallengeRouters(
+                                path,
+                                List.copyOf(thumbprintsByName.keySet()),
+                                forTraefik(at.get(), running),
+                                validating,
+                                addresses(running.registry())));
+            } else {
+                writer.remove(rendered, OutriderOwnedRouterFile.ORDERS);
+                routed = List.of();
+            }
+            fault = Optional.empty();
+        } catch (IOException failed) {
+            report("this node cannot answer HTTP-01: " + failed.getMessage() + "; let Outrider listen at "
+                    + at.map(Endpoint::toString).orElse("its port") + " and write into Traefik's directory");
+        }
+    }
+
+    private static List<String> addresses(Registry registry) {
+        return registry.nodes().values().stream()
+                .flatMap(node -> node.address().stream())
+                .filter(HostName::isAddress)
+                .toList();
+    }
+
+    private void report(String what) {
+        if (!fault.equals(Optional.of(what))) {
+            events.emit(Event.warn("certificate_challenges_unanswered").reason(what));
+        }
+        fault = Optional.of(what);
+    }
+
+    /**
+     * Returns the listener's address for Traefik. A Traefik in its own network reaches a wildcard listener at the
+     * node's address, not on loopback.
+     */
+    private static Endpoint forTraefik(Endpoint listening, Configuration running) {
+        if (HostName.literal(listening.host())
+                .filter(InetAddress::isAnyLocalAddress)
+                .isEmpty()) {
+            return listening;
+        }
+        Registry registry = running.registry();
+        String host = Optional.ofNullable(
+                        registry.nodes().get(registry.nameOf(running.settings().node())))
+                .flatMap(Node::address)
+                .orElse("127.0.0.1");
+        return new Endpoint(host, listening.port());
+    }
+
+    /** Removes Traefik's routers, which would lead to a closed port, and stops listening. */
+    @Override
+    public void close() {
+        try {
+            if (!routed.isEmpty()) {
+                writer.remove(routed, OutriderOwnedRouterFile.ORDERS);
+            }
+        } catch (IOException failed) {
+            report("the Traefik routers for ACME challenges could not be removed, and stay until"
+                    + " Outrider runs again: " + failed.getMessage());
+        }
+        listener.close();
+    }
+}

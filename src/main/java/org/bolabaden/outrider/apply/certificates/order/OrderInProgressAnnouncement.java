@@ -1,0 +1,57 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+
+/**
+ * A node's announcement to its peers that it is ordering some certificates now. It is not a lock: it expires by itself,
+ * and counts only while its node answers.
+ *
+ * @param begun whether the node has finished waiting for competing announcements
+ * @param sets the certificates that are left
+ * @param findings what the running self-tests have found wrong so far, each with its remedy
+ * @param needsPort whether a validation is under way for which the nodes must go round the middlewares at port 80
+ */
+record OrderInProgressAnnouncement(
+        Instant since,
+        boolean begun,
+        List<RequiredCertificate> sets,
+        Map<CertificateDomains, String> findings,
+        boolean needsPort) {
+    /** How long the other nodes wait for a node that orders. */
+    static final Duration PATIENCE = Duration.ofMinutes(10);
+
+    OrderInProgressAnnouncement {
+        sets = List.copyOf(sets);
+        findings = Map.copyOf(findings);
+    }
+
+    Instant end() {
+        return since.plus(PATIENCE);
+    }
+
+    OrderInProgressAnnouncement begin() {
+        return new OrderInProgressAnnouncement(since, true, sets, findings, needsPort);
+    }
+
+    OrderInProgressAnnouncement with(Map<CertificateDomains, String> found, boolean port) {
+        return new OrderInProgressAnnouncement(since, begun, sets, found, port);
+    }
+
+    /** Returns this announcement of orders with only the matching certificates, or empty if none is left. */
+    Optional<OrderInProgressAnnouncement> keeping(Predicate<CertificateDomains> kept) {
+        List<RequiredCertificate> left =
+                sets.stream().filter(set -> kept.test(set.names())).toList();
+        return left.isEmpty() ? Optional.empty() : Optional.of(new OrderInProgressAnnouncement(since, begun, left, findings, needsPort));
+    }
+
+    boolean has(CertificateDomains names) {
+        return sets.stream().anyMatch(set -> set.names().equals(names));
+    }
+}

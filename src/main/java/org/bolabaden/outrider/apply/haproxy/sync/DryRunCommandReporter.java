@@ -1,0 +1,107 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.Command;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/** Says what an observing Outrider would have sent to HAProxy. The applier's thread tells it, and any thread may ask. */
+public final class DryRunCommandReporter {
+
+    private final EventSink events;
+    private Set<List<Object>> open = Set.of();
+    private volatile DryRunChanges changes = DryRunChanges.NONE;
+
+    DryRunCommandReporter(EventSink events) {
+        this.events = events;
+    }
+
+    /** Takes the commands that are due. They stay due, so each kind is reported once for a server, until it is no longer needed. */
+    void take(List<Command> due, ReconciliationSnapshot compared) {
+        Set<List<Object>> now = new HashSet<>();
+        Map<ServerRef, DesiredState.Server> servers =
+                due.isEmpty() ? Map.of() : compared.desired().byRef();
+        for (Command command : due) {
+            List<Object> kind = List.of(command.server(), command.getClass());
+            if (changesSomething(command, compared.actual()) && now.add(kind) && !open.contains(kind)) {
+                report(
+                        command,
+                        Optional.ofNullable(servers.get(command.server())).map(DesiredState.Server::backend),
+                        compared.plan());
+            }
+        }
+        open = now;
+        changes = DryRunChanges.of(
+                due.stream()
+                        .filter(command -> changesSomething(command, compared.actual()))
+                        .toList(),
+                compared);
+    }
+
+    public DryRunChanges changes() {
+        return changes;
+    }
+
+    private static boolean changesSomething(Command command, ActualState actual) {
+        return switch (command) {
+            case Command.CountSessions _ -> false;
+            case Command.ShutSessions _ -> actual.sessions(command.server()) > 0;
+            case Command.HealthDown _ ->
+                actual.server(command.server()).filter(ServerState::serving).isPresent();
+            default -> true;
+        };
+    }
+
+    private void report(Command command, Optional<BackendId> backend, Plan plan) {
+        String why = backend.map(id -> plan.services().get(id.service())).stream()
+                .flatMap(service -> service.servers().stream())
+                .filter(server -> backend.equals(Optional.of(server.backend().id())))
+                .map(server -> " (" + server.reason() + ")")
+                .findFirst()
+                .orElse("");
+        String line = "Outrider would have " + words(command) + why;
+        events.emit(command.server()
+                .in(Event.info("haproxy_change_withheld"), backend)
+                .reason(line));
+    }
+
+    private static String words(Command command) {
+        return switch (command) {
+            case Command.HealthDown _ -> "taken " + command.server() + " out";
+            case Command.HealthUp _ -> "brought " + command.server() + " back";
+            case Command.SetWeight set -> "given " + command.server() + " the weight " + set.weight();
+            case Command.AddServer _ -> "added " + command.server();
+            default -> "sent '" + command.line() + "'";
+        };
+    }
+
+    /** Returns the note for the status. */
+    public Cause note(Instant now) {
+
+        return new Cause(
+                CauseKind.OBSERVING,
+                "",
+                Condition.WELL,
+                "Outrider only observes HAProxy",
+                "",
+                "'outrider observed' reports the benefits and risks of the changes it would have made",
+                "To let it apply changes, start it without --observe and haproxy.observe.",
+                now,
+                Cause.About.CONFIGURATION,
+                List.of());
+    }
+}

@@ -1,0 +1,149 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import java.util.List;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.apply.haproxy.desired.DesiredState.Server;
+import org.bolabaden.outrider.apply.haproxy.socket.Command;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.EnableAgent;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.EnableHealth;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.HealthDown;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.HealthUp;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.SetState;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.plan.ServerPlan.Admin;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
+
+/**
+ * Chooses the commands for the servers of a hand-written backend. There HAProxy's own check has the last word, because
+ * it may ask for more than ours does, such as which server is the primary or whether a cluster is in sync. Pure.
+ *
+ * <p>A server that fails our checks, or is not the primary, is {@linkplain ForcedDownServers held down} while HAProxy's check
+ * runs on. When our checks pass again, it waits for HAProxy's {@code rise}, but for {@link ServersEjectedByOutrider}. A new primary is
+ * marked up once, so that a failover does not wait for that check. Maintenance, and drains that Outrider did not set,
+ * belong to the operator and stay until the operator ends them.
+ *
+ * @param exclusive whether the backend has a single primary
+ */
+record HandWrittenBackendCommandPlanner(ServerChangeConstraints limits, boolean exclusive) {
+    /** Adds the commands that bring a server in, or let HAProxy's own check bring it in. */
+    void ready(Server server, ServerState now, List<Command> in) {
+        if (now.admin() != Admin.READY) {
+            if (limits.touched().mayMakeReady(now) || waitsForPromotion(now)) {
+                end(now, in);
+            }
+            return;
+        }
+        if ((now.markedDown() && !keepsOperatorsMark(server)) || (now.operational() == 0 && isHeld(now))) {
+            resumeChecks(now, in);
+            // The rise in a template is only the net beneath Outrider's checks.
+            boolean passed = limits.touched().isRendered(now.ref())
+                    && limits.onlyConnects().test(now)
+                    && !server.is(Order.SERVE_AS_IF_UP);
+            if (exclusive || passed || !now.checkConfigured() || (now.markedDown() && isHeld(now))) {
+                in.add(new HealthUp(now.ref()));
+                return;
+            }
+        }
+        if (limits.unconfirmed().contains(now.ref()) && !now.agentConfigured()) {
+            in.add(new HealthUp(now.ref()));
+        }
+    }
+
+    /** Returns true if the file disables a possible primary, so that a reload gives it no writes before it is proven. */
+    private boolean waitsForPromotion(ServerState now) {
+        return exclusive && now.disabledInFile();
+    }
+
+    /** No earlier release has steered a followed server, so a mark that Outrider has no record of is the operator's. */
+    private boolean keepsOperatorsMark(Server server) {
+        return server.followed() && !exclusive;
+    }
+
+    private boolean isHeld(ServerState now) {
+        return limits.touched().of(now.ref()).down();
+    }
+
+    /** Resumes the checks that an earlier release paused when it marked the server down. */
+    private void resumeChecks(ServerState now, List<Command> commands) {
+        if (isHeld(now)) {
+            // This hold has paused nothing, so the pause is the operator's.
+            return;
+        }
+        if (now.markedDown() && now.agentConfigured()) {
+            commands.add(new EnableAgent(now.ref()));
+        }
+        if (now.markedDown() && now.checkConfigured()) {
+            commands.add(new EnableHealth(now.ref()));
+        }
+    }
+
+    private void end(ServerState now, List<Command> in) {
+        if (now.admin() == Admin.MAINT
+                && !exclusive
+                && now.checkEnabled()
+                && !limits.onlyConnects().test(now)) {
+            comeIn(now.ref(), in);
+        } else {
+            in.add(new SetState(now.ref(), Admin.READY));
+        }
+    }
+
+    /**
+     * Adds the commands that end a server's maintenance but leave it down until HAProxy's check passes. Setting it
+     * ready directly would bring it up unchecked.
+     */
+    static void comeIn(ServerRef server, List<Command> in) {
+        in.add(new SetState(server, Admin.DRAIN));
+        in.add(new HealthDown(server));
+        in.add(new SetState(server, Admin.READY));
+    }
+
+    /** Adds the commands that drain a hand-written server or hold it down. */
+    void out(Server server, ServerState now, List<Command> out) {
+        if (server.is(Order.AWAIT_CHECK)) {
+            return;
+        }
+        if (!keepsOperatorsMark(server)) {
+            resumeChecks(now, out);
+        }
+        if (server.admin() == Admin.DRAIN || server.is(Order.KEEP_DRAINED) || needsDrain(now)) {
+            if (now.admin() == Admin.READY) {
+                out.add(new SetState(now.ref(), Admin.DRAIN));
+            }
+        } else if (waitsForPromotion(now)) {
+            if (now.admin() != Admin.MAINT) {
+                out.add(new SetState(now.ref(), Admin.MAINT));
+            }
+        } else if (now.admin() == Admin.READY) {
+            if (!server.handling().leftToHaproxy()) {
+                hold(server, now, out);
+            }
+        } else if (wouldOutlastUs(now)) {
+            comeIn(now.ref(), out);
+        }
+    }
+
+    private boolean needsDrain(ServerState now) {
+        return exclusive && now.operational() != 0 && limits.cannotHold().test(now.ref());
+    }
+
+    /** Returns true if a drain or maintenance of ours blocks a server that HAProxy alone could use. */
+    private boolean wouldOutlastUs(ServerState now) {
+        boolean added = !exclusive && limits.touched().userFiles().isOutriders(now.ref());
+        return limits.touched().of(now.ref()).admin() == now.admin()
+                && (now.admin() == Admin.DRAIN || !(added || now.disabledInFile()));
+    }
+
+    /** Returns true if HAProxy's check, once it has the server down, is good enough to bring it back as it would without us. */
+    static boolean returnsByHaproxy(Server server, ServerState now, Predicate<ServerState> onlyConnects) {
+        return now.checkEnabled() && (server.followed() || !onlyConnects.test(now));
+    }
+
+    private void hold(Server server, ServerState now, List<Command> out) {
+        boolean leftToHaproxy = !exclusive && returnsByHaproxy(server, now, limits.onlyConnects());
+        if (now.operational() != 0 || !(isHeld(now) || leftToHaproxy)) {
+            out.add(new HealthDown(now.ref()));
+        }
+    }
+}

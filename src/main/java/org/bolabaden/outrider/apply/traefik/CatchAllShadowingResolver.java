@@ -1,0 +1,68 @@
+package org.bolabaden.outrider.apply.traefik;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.traefik.UserDefinedRouter.Overlap;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
+
+/**
+ * Lifts a service's routers above a catch-all that comes first by mistake. Users write {@code priority: 0} to put a
+ * catch-all last, but Traefik then ranks it by the length of its rule. Pure.
+ *
+ * <p>The lift must change no other order. So a service is not lifted past another router for its hosts. Without the
+ * API, labels are not seen; then it is lifted only if the catch-all hides them wherever the service's routers listen.
+ */
+final class CatchAllShadowingResolver {
+    private final UserTraefikConfiguration around;
+    private final int floor;
+    private final List<UserDefinedRouter> others;
+    private final Set<HostPattern> discovered;
+
+    CatchAllShadowingResolver(UserTraefikConfiguration around, Collection<Service> services) {
+        this.around = around;
+        floor = around.routers().stream()
+                .filter(this::isFirstByMistake)
+                .mapToInt(router -> router.priority() + 1)
+                .max()
+                .orElse(0);
+        others = around.routers().stream()
+                .filter(router -> isPassed(router.priority(), 0) && !isFirstByMistake(router))
+                .toList();
+        discovered = services.stream()
+                .filter(service -> floor > 0 && service.route().isPresent())
+                .flatMap(service -> service.hosts().stream())
+                .collect(Collectors.toSet());
+    }
+
+    private boolean isFirstByMistake(UserDefinedRouter router) {
+        return router.isRankedByLength()
+                && router.isCatchAll()
+                && !around.guards(router)
+                && (router.overlap() == Overlap.ALL || (router.overlap() == Overlap.SOME && around.all()));
+    }
+
+    /** Returns the priority to which a router for these hosts is lifted from {@code rank}; 0 if it need not or must not be. */
+    int above(Collection<String> hosts, int rank) {
+        return rank >= floor
+                        || isPassed(around.entrances().lowestRedirect(), rank)
+                        || hosts.stream().anyMatch(host -> hasRival(host, rank))
+                ? 0
+                : floor;
+    }
+
+    private boolean hasRival(String host, int rank) {
+        return discovered.stream().anyMatch(pattern -> pattern.takes(host))
+                || others.stream()
+                        .anyMatch(router -> isPassed(router.priority(), rank)
+                                && router.rule().reach(host) != RuleHostCoverage.NOTHING);
+    }
+
+    // The router for static files stands one above the floor.
+    private boolean isPassed(int priority, int from) {
+        return priority >= from && priority <= floor + 1;
+    }
+}

@@ -1,0 +1,114 @@
+package org.bolabaden.outrider.apply.traefik;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
+import org.bolabaden.outrider.apply.traefik.RouterPlanner.Note;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
+
+/**
+ * Decides the priority of a service's routers among the user's.
+ *
+ * <ul>
+ *   <li>Paths that services.yaml guards are above every label, of this node or another.
+ *   <li>A whole host that services.yaml guards is above a router that serves all of it without a guard.
+ *   <li>Otherwise the user's routers come first, except those that are meant to come last.
+ * </ul>
+ *
+ * @param hosts the service's host names
+ * @param taking the user's routers that take requests for one of these hosts
+ */
+record RouterPriorityPlanner(
+        Service service,
+        Set<String> hosts,
+        Collection<UserDefinedRouter> taking,
+        UserTraefikConfiguration around,
+        Consumer<Note> notes) {
+    // Priorities read from Traefik are capped at this value, so a router that has it may really rank higher.
+    private static final int HUGE = Integer.MAX_VALUE / 2;
+
+    /**
+     * The rank of the service's routers among the user's.
+     *
+     * @param priority 0 stands for the length of their rule
+     * @param alone false if a router of the user's comes first
+     */
+    record Rank(int priority, boolean alone) {}
+
+    /** Returns true if services.yaml restricts the service to some paths and guards them. */
+    boolean guardsPaths() {
+        return isGuarded() && !service.site().reach().paths().isEmpty();
+    }
+
+    /**
+     * Chooses the priority of the service's routers among the user's. {@code length} is the length of their rule, which
+     * is Traefik's default priority.
+     */
+    Rank rank(int length) {
+        if (guardsPaths()) {
+            present()
+                    .filter(router -> router.priority() >= HUGE)
+                    .forEach(router -> note(
+                            true,
+                            "may be served without its authentication or IP allowlist by " + router.shown()
+                                    + ", whose priority is too high; expected one below " + HUGE));
+            return new Rank(TraefikRouterPlan.ABOVE_LABELS, true);
+        }
+        Optional<UserDefinedRouter> open =
+                present().filter(this::servesAllUnguarded).max(Comparator.comparingInt(UserDefinedRouter::priority));
+        if (isGuarded() && open.isPresent()) {
+            note(
+                    false,
+                    "has authentication or an IP allowlist in services.yaml that "
+                            + open.get().shown() + " lacks, so Outrider's router comes before it");
+            int priority = open.get().priority() + 1;
+            return new Rank(
+                    priority,
+                    first(present().filter(router -> router.priority() > priority))
+                            .isEmpty());
+        }
+        // Rank below the user's routers. The exception: a service that is limited to paths does not give way to an
+        // unguarded router for the whole host.
+        return first(present()
+                        .filter(router ->
+                                service.site().reach().paths().isEmpty() || around.guards(router) || !takesAll(router)))
+                .map(router -> new Rank(router.priority() <= length ? router.priority() - 1 : 0, false))
+                .orElse(new Rank(0, true));
+    }
+
+    private Optional<UserDefinedRouter> first(Stream<UserDefinedRouter> before) {
+        Optional<UserDefinedRouter> lowest = before.min(Comparator.comparingInt(UserDefinedRouter::priority));
+        lowest.ifPresent(router -> note(
+                false,
+                "is served by " + router.shown()
+                        + " first, and by Outrider for the requests that this router does not take"));
+        return lowest;
+    }
+
+    private Stream<UserDefinedRouter> present() {
+        return taking.stream().filter(router -> router.present() && router.priority() > RouterPlanner.LAST);
+    }
+
+    private boolean isGuarded() {
+        return service.site().isGuarded()
+                || around.guards(RouterPlanner.qualified(service.middlewares().orElse(List.of())));
+    }
+
+    private boolean servesAllUnguarded(UserDefinedRouter router) {
+        return takesAll(router) && !around.guards(router) && !around.redirects(router.middlewares());
+    }
+
+    private boolean takesAll(UserDefinedRouter router) {
+        return hosts.stream().anyMatch(host -> router.rule().reach(host) == RuleHostCoverage.ALL);
+    }
+
+    private void note(boolean held, String text) {
+        notes.accept(new Note(service.name().value(), held, text));
+    }
+}

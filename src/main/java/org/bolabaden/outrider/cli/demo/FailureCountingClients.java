@@ -1,0 +1,93 @@
+package org.bolabaden.outrider.cli.demo;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** One client for each node. Each repeats a request until it is closed, and counts what fails. */
+final class FailureCountingClients implements AutoCloseable {
+    private static final Duration PAUSE = Duration.ofMillis(100);
+    /** One good answer proves little while a proxy still takes turns with a dead server. */
+    private static final int IN_A_ROW = 10;
+
+    private final List<Thread> threads;
+    private final Map<DemoNode, Streak> streaks = new HashMap<>();
+    private int sent;
+    private int failed;
+    private volatile boolean closed;
+
+    /** A client's good answers since its last failure: how many, the first one's {@link System#nanoTime}, and the last one's node. */
+    private record Streak(int length, long since, String server) {}
+
+    FailureCountingClients(List<DemoNode> nodes, Function<DemoNode, DemoResponse> request) {
+        threads = nodes.stream()
+                .map(node -> Thread.ofVirtual().name("demo-client").start(() -> repeat(node, request)))
+                .toList();
+    }
+
+    private void repeat(DemoNode node, Function<DemoNode, DemoResponse> request) {
+        while (!closed) {
+            count(node, request.apply(node));
+            LockSupport.parkNanos(PAUSE.toNanos());
+        }
+    }
+
+    private synchronized void count(DemoNode node, DemoResponse answer) {
+        sent++;
+        if (answer.served()) {
+            streaks.merge(
+                    node,
+                    new Streak(1, System.nanoTime(), answer.text()),
+                    (old, next) -> new Streak(old.length() + 1, old.since(), next.server()));
+        } else {
+            failed++;
+            streaks.remove(node);
+        }
+    }
+
+    /** Returns true if the last request of every client was served. */
+    synchronized boolean areServed() {
+        return streaks.size() == threads.size();
+    }
+
+    /** Has {@link #steadySince} consider only the answers from now on. */
+    synchronized void startOver() {
+        streaks.clear();
+    }
+
+    /** Returns the {@link System#nanoTime} from which all clients were served, or empty if they are not served steadily yet. */
+    synchronized Optional<Long> steadySince() {
+        if (!areServed() || streaks.values().stream().anyMatch(streak -> streak.length() < IN_A_ROW)) {
+            return Optional.empty();
+        }
+        return streaks.values().stream().map(Streak::since).max(Comparator.naturalOrder());
+    }
+
+    /** Returns the nodes that gave the clients' last answers. */
+    synchronized String servers() {
+        return streaks.values().stream().map(Streak::server).distinct().sorted().collect(Collectors.joining(" and "));
+    }
+
+    /** Returns a sentence such as "2 of 80 writes failed." */
+    synchronized String failures(String requests) {
+        return failed + " of " + sent + " " + requests + " failed.";
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        try {
+            for (Thread thread : threads) {
+                thread.join();
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

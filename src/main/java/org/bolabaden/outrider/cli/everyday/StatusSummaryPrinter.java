@@ -1,0 +1,100 @@
+package org.bolabaden.outrider.cli.everyday;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.cli.terminal.AlternateScreen;
+import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.cli.text.StatusTable;
+import org.bolabaden.outrider.report.api.json.OverviewJson;
+import org.bolabaden.outrider.report.api.json.ServiceJson.Backend;
+import org.bolabaden.outrider.report.api.json.ServiceJson.Service;
+import org.bolabaden.outrider.report.api.json.StatusJson;
+import org.bolabaden.outrider.support.cause.Cause;
+
+/**
+ * The output of {@code outrider status} without options: the verdict, what is wrong, and one line for all services that
+ * are healthy.
+ */
+record StatusSummaryPrinter(StatusJson.Status status, List<Service> services) {
+    private static final String ALL = "'outrider status --all'";
+
+    /** Prints the status to a pipe or a file. Lines are not wrapped, so that they can be searched. */
+    void print(Terminal terminal) {
+        StatusTable table = new StatusTable(status, services);
+        table.printHead(terminal, StatusTable.MAX_CAUSES);
+        printWell(terminal);
+        table.printNotes(terminal);
+    }
+
+    /**
+     * Returns the status for a terminal window, with as many causes as fit, the worst first. One line stays free for
+     * the prompt.
+     */
+    List<String> lines(Terminal terminal, AlternateScreen.Size size) {
+        StatusTable table = new StatusTable(status, services);
+        List<String> well = terminal.wrapped(this::printWell, size.columns());
+        int room = size.lines() - 1 - well.size();
+        List<String> head = List.of();
+        for (int causes = StatusTable.MAX_CAUSES; causes > 0 && (head.isEmpty() || head.size() > room); causes--) {
+            head = terminal.wrapped(head(table, causes), size.columns());
+        }
+        List<String> lines = new ArrayList<>(head);
+        if (head.size() > room) {
+            lines.subList(Math.clamp(room - 1L, 1, head.size()), head.size()).clear();
+            // The cut may fall inside coloured text. The colour reset at the end of this line ends that colour too.
+            lines.add(terminal.faint("…"));
+        }
+        lines.addAll(well);
+        List<String> notes = terminal.wrapped(table::printNotes, size.columns());
+        if (lines.size() + notes.size() < size.lines()) {
+            lines.addAll(notes);
+        }
+        return lines;
+    }
+
+    private static Consumer<Terminal> head(StatusTable table, int causes) {
+        return into -> table.printHead(into, causes);
+    }
+
+    private void printWell(Terminal terminal) {
+        Set<String> blamed = blamed();
+        Set<String> unverified = new HashSet<>(status.unverified().orElse(List.of()));
+        List<Service> healthy = services.stream()
+                .filter(service -> !StatusTable.hasTrouble(service) && !blamed.contains(service.name()))
+                .filter(service -> status.isolation().isEmpty()
+                        || service.backends().stream().allMatch(Backend::local))
+                .toList();
+        long unseen =
+                healthy.stream().map(Service::name).filter(unverified::contains).count();
+        long well = healthy.size() - unseen;
+        if (well > 0) {
+            terminal.say(terminal.good("✓ " + are(well) + " well") + (unseen > 0 ? ", " + unseen + " not verified" : "")
+                    + "; " + ALL + " lists every backend");
+        } else if (unseen > 0) {
+            terminal.say("? " + are(unseen) + " not verified; " + ALL + " lists every backend");
+        } else if (!services.isEmpty()) {
+            terminal.say(terminal.faint(ALL + " lists every backend"));
+        }
+    }
+
+    /** Returns the services that a reported fault mentions, even if their checks pass. */
+    private Set<String> blamed() {
+        return status.overview().map(OverviewJson::causes).orElse(List.of()).stream()
+                .filter(cause -> cause.condition().isBad())
+                .flatMap(StatusSummaryPrinter::named)
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<String> named(Cause cause) {
+        return Stream.concat(cause.down().stream(), cause.about().service().stream());
+    }
+
+    private static String are(long services) {
+        return services + (services == 1 ? " service is" : " services are");
+    }
+}

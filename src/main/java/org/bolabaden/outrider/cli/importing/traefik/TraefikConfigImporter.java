@@ -1,0 +1,151 @@
+package org.bolabaden.outrider.cli.importing.traefik;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.cli.importing.draft.ImportResult;
+import org.bolabaden.outrider.cli.importing.draft.ImportResult.LeftOut;
+import org.bolabaden.outrider.cli.importing.draft.RuleHostsAndPaths;
+import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
+import org.bolabaden.outrider.config.registry.load.RegistryTextValidator;
+import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
+
+/** Finds the services of one Traefik in its files, its containers and its API together. */
+public final class TraefikConfigImporter {
+    private TraefikConfigImporter() {}
+
+    /**
+     * Returns a finding for each router and each container.
+     *
+     * @param unread the parts of the files that were not read and may hold further routers
+     */
+    public static List<ImportResult> read(
+            List<TraefikConfigTree> statics,
+            List<TraefikConfigSource> dynamics,
+            List<Container> containers,
+            List<String> unread,
+            RunningTraefikConfig running,
+            String node) {
+        ImportedTraefikStaticConfig settings = ImportedTraefikStaticConfig.read(statics, containers, running);
+        List<TraefikConfigSource> written = Stream.concat(
+                        containers.stream().map(one -> ContainerLabelConverter.read(one, node, settings, running)),
+                        dynamics.stream())
+                .toList();
+        Set<String> names = written.stream()
+                .flatMap(TraefikConfigImporter::routers)
+                .map(Router::name)
+                .collect(Collectors.toSet());
+        TraefikConfigSource api = running.source(names);
+        MergedTraefikSources setUp = new MergedTraefikSources(settings, written, api);
+        List<ConvertedRouter> routes = placed(Stream.concat(written.stream(), Stream.of(api))
+                .flatMap(source -> routers(source).map(router -> RouterReader.read(setUp, source, router)))
+                .toList());
+        RoutePrecedenceCheck.compare(routes);
+        List<ImportResult> found = new ArrayList<>();
+        for (ConvertedRouter route : routes) {
+            unread.forEach(route.draft()::close);
+            found.add(route.isImported() ? route.draft() : leftOut(route));
+        }
+        written.forEach(source -> found.addAll(
+                source.others().stream().map(one -> closed(one, unread)).toList()));
+        unread.forEach(what -> found.add(new LeftOut("could not be imported", what)));
+        if (routes.stream().anyMatch(ConvertedRouter::isImported)) {
+            found.addAll(settings.unseen(!dynamics.isEmpty() || !running.equals(RunningTraefikConfig.NONE)));
+        }
+        return found.stream().distinct().toList();
+    }
+
+    private static Stream<Router> routers(TraefikConfigSource source) {
+        return Stream.of(source.config().http(), source.config().tcp())
+                .flatMap(routing -> routing.routers().values().stream());
+    }
+
+    /**
+     * Excludes from the import each router whose service would be invalid in services.yaml. Of several routers for one
+     * host and path only one is imported: preferably at a public entry point, then with TLS, then of highest priority.
+     */
+    private static List<ConvertedRouter> placed(List<ConvertedRouter> routes) {
+        Map<String, ConvertedRouter> owners = new HashMap<>();
+        List<ConvertedRouter> placed = new ArrayList<>();
+        for (ConvertedRouter route : routes.stream()
+                .sorted(Comparator.comparing((ConvertedRouter one) -> one.entrances().stream()
+                                .noneMatch(at -> at.limit().isEmpty()))
+                        .thenComparing(one -> one.entrances().stream().limit(1).noneMatch(RouterEntryPoint::tls))
+                        .thenComparing(Comparator.comparingLong(ConvertedRouter::priority)
+                                .reversed()))
+                .toList()) {
+            Optional<String> reason = !route.isImported()
+                    ? Optional.empty()
+                    : mistake(route.draft())
+                            .or(() -> places(route)
+                                    .flatMap(place -> Optional.ofNullable(owners.get(place)).stream())
+                                    .findFirst()
+                                    .map(first -> first.name() + " matches the same requests"
+                                            + (first.sharesServers(route)
+                                                            && first.draft()
+                                                                    .keys
+                                                                    .equals(route.draft().keys)
+                                                    ? ""
+                                                    : ", with other settings")));
+            placed.add(reason.map(route::leave).orElse(route));
+            if (placed.getLast().isImported()) {
+                places(route).forEach(place -> owners.put(place, route));
+            }
+        }
+        return placed;
+    }
+
+    private static Stream<String> places(ConvertedRouter route) {
+        RuleHostsAndPaths reach = route.draft().reach;
+        return route.isTcp()
+                ? Stream.of("tcp " + route.router().shortName() + route.router().ruleText())
+                : reach.hosts().stream()
+                        .flatMap(host -> reach.paths().isEmpty()
+                                ? Stream.of(host)
+                                : reach.paths().stream().map(host::concat));
+    }
+
+    /**
+     * Returns the mistake in a draft's hosts, paths or backends. A mistake in another key only drops that key and makes
+     * the service refuse all clients, when the text is written.
+     */
+    private static Optional<String> mistake(ImportedServiceDraft draft) {
+        ObjectNode keys = draft.under("a").retain("hosts", "sni", "paths", "backends");
+        if (draft.isTcp()) {
+            keys.put("port", 1);
+        }
+        return RegistryTextValidator.mistake((draft.isTcp() ? "tcp" : "http") + ": {a: " + keys + "}");
+    }
+
+    private static ImportResult leftOut(ConvertedRouter route) {
+        List<String> middlewares = route.router().middlewares().stream()
+                .map(name -> name.replaceFirst("@(file|docker)$", ""))
+                .toList();
+        String router = route.router().shortName().replaceFirst("@[^@]*$", "");
+        boolean named = route.name().equals(route.draft().from());
+        String with = middlewares.isEmpty() ? "" : "with " + String.join(", ", middlewares);
+        String which = named ? with : ("router " + router + " " + with).strip();
+        return new LeftOut(
+                route.draft().from(), route.leftOut().orElseThrow() + (which.isEmpty() ? "" : " (" + which + ")"));
+    }
+
+    private static ImportResult closed(ImportResult finding, List<String> unread) {
+        return finding instanceof ImportResult.ByPort one
+                ? new ImportResult.ByPort(
+                        one.from(),
+                        one.name(),
+                        one.published(),
+                        one.backend(),
+                        Stream.concat(one.closedBy().stream(), unread.stream()).toList())
+                : finding;
+    }
+}

@@ -1,0 +1,58 @@
+package org.bolabaden.outrider.cli.offline;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.sentinel.decision.Primary;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * Gets the primaries for a command that makes a plan. They are those that the registry names, or else those that the
+ * sidecar saved last, as at the sidecar's next start. Without them, a rendered file would offer no primary at all.
+ */
+final class LastKnownPrimariesLoader {
+    private LastKnownPrimariesLoader() {}
+
+    static Map<ServiceName, Primary> of(Registry registry, Path stateDirectory) {
+        PrimaryStateFile saved = readSaved(stateDirectory);
+        Map<ServiceName, Primary> known = new HashMap<>();
+        registry.services()
+                .forEach((name, service) -> service.primary().ifPresent(source -> {
+                    Optional<BackendId> backend = source instanceof PrimaryDetectionMethod.Named named
+                            ? Optional.of(named.backend())
+                            : saved.primary(name).flatMap(address -> backend(service, address));
+                    // The primary is dated at the epoch, so that any verdict on its backend is newer.
+                    backend.ifPresent(id -> known.put(
+                            name,
+                            new Primary.Offered(
+                                    id, Instant.EPOCH, Optional.empty(), "from the sidecar's saved state")));
+                }));
+        return known;
+    }
+
+    private static PrimaryStateFile readSaved(Path stateDirectory) {
+        try {
+            return PrimaryStateFile.read(PrimaryStateFile.in(stateDirectory));
+        } catch (IOException unreadable) {
+            return PrimaryStateFile.NONE;
+        }
+    }
+
+    private static Optional<BackendId> backend(Service service, Endpoint primary) {
+        return service.backends().stream()
+                .filter(backend -> backend.id().endpoint().equals(primary)
+                        || backend.address().equals(primary))
+                .map(Backend::id)
+                .findFirst();
+    }
+}

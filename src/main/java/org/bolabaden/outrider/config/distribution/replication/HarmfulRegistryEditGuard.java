@@ -1,0 +1,96 @@
+package org.bolabaden.outrider.config.distribution.replication;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.ObservedFleetMembership;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.RegistryVersion;
+import org.bolabaden.outrider.config.registry.running.NodeListChangeGuard;
+import org.bolabaden.outrider.config.registry.running.RegistryChangeGuard;
+import org.bolabaden.outrider.config.registry.running.SuspiciousRegistryChange;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+
+/**
+ * Holds the changes of this node's files that would harm the fleet. With {@code method: peers} they would reach all nodes, so it then also
+ * holds a change that drops this node, and an old file that takes something away.
+ *
+ * @param byPeers whether distribution.yaml has {@code method: peers}
+ */
+public record HarmfulRegistryEditGuard(
+        LocalRegistryReplica replica, BooleanSupplier byPeers, Supplier<ObservedFleetMembership> known)
+        implements RegistryChangeGuard {
+
+    @Override
+    public Optional<SuspiciousRegistryChange> suspect(
+            NodeSettings settings, Registry before, Registry after, boolean fresh) {
+        NodeListChangeGuard nodes = new NodeListChangeGuard(known.get(), before, after);
+        if (!byPeers.getAsBoolean()) {
+            return nodes.suspect();
+        }
+        // The replica's edition was judged where it was made, or when it was fetched.
+        if (replica.edition().map(RegistryVersion::version).equals(Optional.of(after.version()))) {
+            return Optional.empty();
+        }
+        return nodes.suspect()
+                .or(() -> dropsSelf(nodes, before.nameOf(settings.node())))
+                .or(() -> oldFile(nodes, fresh));
+    }
+
+    private static Optional<SuspiciousRegistryChange> dropsSelf(NodeListChangeGuard nodes, NodeName self) {
+        return nodes.known().isFleet() && nodes.dropped().contains(self)
+                ? Optional.of(new SuspiciousRegistryChange("removes this node", "it lacks this node, " + self))
+                : Optional.empty();
+    }
+
+    private Optional<SuspiciousRegistryChange> oldFile(NodeListChangeGuard nodes, boolean fresh) {
+        return replica.lineage()
+                .ancestorWith(nodes.after().version())
+                .flatMap(old -> harm(nodes, old, fresh))
+                .map(harm -> new SuspiciousRegistryChange(
+                        "brings an old services.yaml back", "these files match an earlier version, and they " + harm));
+    }
+
+    /** Returns what going back to an earlier edition would undo. A correction of the node list undoes none of these. */
+    private Optional<String> harm(NodeListChangeGuard nodes, RegistryVersion old, boolean fresh) {
+        List<NodeName> dropped = nodes.dropped();
+        if (!dropped.isEmpty()) {
+            return Optional.of("lack " + NodeListChangeGuard.named(dropped));
+        }
+        boolean beforeCommand = replica.lineage()
+                .commanded()
+                .filter(command -> command.replaces(old))
+                .isPresent();
+        if (beforeCommand && !nodes.before().nodes().equals(nodes.after().nodes())) {
+            return Optional.of("would undo what an 'outrider node' command has changed since that version");
+        }
+        return fresh && isParent(old, nodes.before()) ? Optional.empty() : lacking(nodes.before(), nodes.after());
+    }
+
+    private boolean isParent(RegistryVersion old, Registry running) {
+        return replica.lineage().ancestors().stream()
+                .filter(one -> !one.version().equals(running.version()))
+                .findFirst()
+                .equals(Optional.of(old));
+    }
+
+    /** Returns the words for the first service or backend that {@code after} lacks. */
+    static Optional<String> lacking(Registry before, Registry after) {
+        Set<BackendId> kept = after.backends().stream().map(Backend::id).collect(Collectors.toSet());
+        return before.services().keySet().stream()
+                .filter(service -> !after.services().containsKey(service))
+                .map(service -> "lack the service " + service)
+                .findFirst()
+                .or(() -> before.backends().stream()
+                        .map(Backend::id)
+                        .filter(backend -> !kept.contains(backend))
+                        .map(backend -> "lack the backend " + backend)
+                        .findFirst());
+    }
+}

@@ -1,0 +1,86 @@
+package org.bolabaden.outrider.config.registry.load.services;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.config.registry.HaproxyBackendOverride;
+import org.bolabaden.outrider.config.registry.NodeLookup;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+
+/** Collects the entries without {@code backends} that add to the backends of a followed HAProxy. */
+final class HaproxyBackendOverrideCollector {
+    private static final List<Key<?>> ALLOWED = List.of(
+            ServiceSchema.CHECK,
+            ServiceSchema.STANDBYS,
+            ServiceSchema.IGNORE,
+            RedisPrimarySchema.SENTINEL,
+            RedisPrimarySchema.PRIMARY,
+            MaintenanceSchema.KEY);
+
+    private final boolean followed;
+    private final ErrorCollector mistakes;
+    private final Map<String, HaproxyBackendOverride> all = new HashMap<>();
+
+    HaproxyBackendOverrideCollector(boolean followed, ErrorCollector mistakes) {
+        this.followed = followed;
+        this.mistakes = mistakes;
+    }
+
+    /** Returns true if the service is such an entry, and reports one that only a followed HAProxy would give a meaning. */
+    boolean accepts(DecodedServiceEntry service) {
+        boolean bare = !service.keys().has(ServiceSchema.BACKENDS);
+        if (service.readsOf().isPresent()) {
+            return false;
+        }
+        if (bare && followed) {
+            return true;
+        }
+        if (bare && service.section() == ServicesYamlSection.TCP) {
+            mistakes.add(
+                    service.name(),
+                    "'backends' is missing, expected a port and a list of at least one backend, or haproxy.follow in watcher.yaml");
+        } else {
+            service.keys()
+                    .located(ServiceSchema.IGNORE)
+                    .ifPresent(at -> mistakes.add(
+                            at,
+                            "applies only to a backend from haproxy.cfg; remove this key, or remove 'backends' and set"
+                                    + " haproxy.follow in watcher.yaml"));
+        }
+        return false;
+    }
+
+    void add(DecodedServiceEntry service, Check check, NodeLookup lookup) {
+        DecodedValueLookup keys = service.keys();
+        (service.section() == ServicesYamlSection.HTTP ? ServiceSchema.HTTP : ServiceSchema.TCP)
+                .keys().stream()
+                        .filter(key -> !ALLOWED.contains(key))
+                        .forEach(key -> keys.located(key)
+                                .ifPresent(at -> mistakes.add(
+                                        at,
+                                        "must be set in haproxy.cfg; an entry without backends accepts only check, sentinel,"
+                                                + " primary, standbys, maintenance or ignore")));
+        keys.located(RedisPrimarySchema.PRIMARY)
+                .filter(choice -> !choice.value().equals(RedisPrimarySchema.Choice.ROLE))
+                .ifPresent(at -> mistakes.add(
+                        at,
+                        "names a backend, but the service lists none; expected"
+                                + " 'primary: role', or a list of backends"));
+        all.put(
+                NodeLookup.lower(service.name().value().value()),
+                new HaproxyBackendOverride(
+                        keys.value(ServiceSchema.IGNORE),
+                        keys.get(ServiceSchema.CHECK).map(_ -> check),
+                        new PrimaryDetectionResolver(lookup, mistakes).source(keys, check, List.of()),
+                        keys.get(ServiceSchema.STANDBYS),
+                        keys.list(MaintenanceSchema.KEY)));
+    }
+
+    Map<String, HaproxyBackendOverride> all() {
+        return Map.copyOf(all);
+    }
+}

@@ -1,0 +1,110 @@
+package org.bolabaden.outrider.config.registry.load.warnings;
+
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
+import org.bolabaden.outrider.config.registry.settings.PeerStateStoreSettings;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
+
+/** Lists the files that hold secrets, by the settings that name them. */
+public final class SecretFilePaths {
+    private final Map<String, Path> paths = new TreeMap<>();
+
+    private SecretFilePaths() {}
+
+    /** Returns all secret files that this node reads, except those of distribution.yaml. */
+    public static Map<String, Path> of(NodeSettings settings, Registry registry) {
+        SecretFilePaths found = new SecretFilePaths();
+        found.add("api.token_file", settings.api().tokenFile());
+        found.add("api.read_token_file", settings.api().readTokenFile());
+        found.add("api.tls.key_file", settings.api().tls().map(tls -> tls.own().key()));
+        found.add("peers.token_file", settings.peers().tokenFile());
+        found.add("peers.key_file", settings.peers().credentials().map(HealthCheckTlsSettings.Credentials::key));
+        settings.peers().store().ifPresent(found::look);
+        found.add("otlp.headers_file", settings.otlp().headersFile());
+        found.add(
+                "certificates.external_account.key_file",
+                settings.certificates()
+                        .flatMap(CertificateSettings::externalAccount)
+                        .map(CertificateSettings.ExternalAccount::keyFile));
+        settings.dns().ifPresent(dns -> found.look(dns.provider()));
+        settings.receivers().forEach(receiver -> found.look("notify." + receiver.name(), receiver.target()));
+        registry.services().values().forEach(found::look);
+        return Collections.unmodifiableMap(found.paths);
+    }
+
+    private void look(PeerStateStoreSettings store) {
+        String path = "peers." + (store instanceof PeerStateStoreSettings.Etcd ? "etcd" : "redis");
+        add(path + ".password_file", store.login().map(LoginCredentials::passwordFile));
+        add(path + ".key", store.credentials().map(HealthCheckTlsSettings.Credentials::key));
+    }
+
+    private void look(DnsSettings.Provider provider) {
+        switch (provider) {
+            case DnsSettings.Cloudflare cloudflare -> {
+                add("dns.token_file", cloudflare.tokenFile());
+                add("dns.secrets", Optional.of(cloudflare.secrets()));
+            }
+            case DnsSettings.Rfc2136 server -> add("dns.key_file", server.keyFile());
+        }
+    }
+
+    private void look(String path, NotificationReceiver.Target target) {
+        switch (target) {
+            case NotificationReceiver.Webhook hook -> {
+                add(path + ".url_file", hook.url());
+                add(path + ".token_file", hook.token().map(NotificationReceiver.Token::file));
+                add(path + ".signature_file", hook.signatureFile());
+            }
+            case NotificationReceiver.Ntfy ntfy -> {
+                add(path + ".url_file", ntfy.url());
+                add(path + ".token_file", ntfy.tokenFile());
+            }
+            case NotificationReceiver.Discord discord -> add(path + ".url_file", discord.url());
+            case NotificationReceiver.Slack slack -> add(path + ".url_file", slack.url());
+            case NotificationReceiver.Channel channel -> {
+                add(path + ".url_file", channel.url());
+                add(path + ".token_file", channel.tokenFile());
+            }
+            case NotificationReceiver.Email email ->
+                add(path + ".password_file", email.login().map(LoginCredentials::passwordFile));
+        }
+    }
+
+    private void look(Service service) {
+        String path = service.section().key() + "." + service.name();
+        service.sentinel().ifPresent(sentinel -> {
+            add(path + ".sentinel.password-file", sentinel.redis().map(LoginCredentials::passwordFile));
+            add(path + ".sentinel.sentinel-password-file", sentinel.login().map(LoginCredentials::passwordFile));
+        });
+        service.backends().forEach(backend -> look(path + ".check", backend.check()));
+    }
+
+    private void look(String path, Check check) {
+        if (check instanceof Check.Several several) {
+            several.parts().forEach(part -> look(path, part));
+        } else if (check instanceof Check.Redis redis) {
+            add(path + ".password-file", redis.login().map(LoginCredentials::passwordFile));
+        }
+    }
+
+    private void add(String setting, NotificationReceiver.Address address) {
+        if (address instanceof NotificationReceiver.Address.InFile in) {
+            add(setting, Optional.of(in.file()));
+        }
+    }
+
+    private void add(String setting, Optional<Path> file) {
+        file.ifPresent(path -> paths.put(setting, path));
+    }
+}

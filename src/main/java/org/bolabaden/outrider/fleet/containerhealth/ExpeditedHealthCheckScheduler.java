@@ -1,0 +1,60 @@
+package org.bolabaden.outrider.fleet.containerhealth;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
+import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
+
+/**
+ * Schedules early health checks of discovered backends. A large batch is spread over time, since each check may need a
+ * TLS handshake.
+ */
+record ExpeditedHealthCheckScheduler(ProbeEngine engine, NodeSettings.HealthChecks settings) {
+    private static final int FEW = 10;
+    private static final Duration APART = Duration.ofMillis(20);
+
+    /**
+     * Checks discovered containers that seem to have failed. If only a few of them have a twin that could take over,
+     * those get all the checks for a verdict at once. The others are checked soon.
+     */
+    void suspect(List<DiscoveredBackend> names) {
+        List<DiscoveredBackend> twins =
+                names.stream().filter(DiscoveredBackend::twin).toList();
+        if (twins.size() <= FEW) {
+            twins.forEach(
+                    name -> engine.suspect(name.backend().id(), settings.consecutiveFailures(), settings.succession()));
+        } else {
+            soon(twins);
+        }
+        soon(names);
+    }
+
+    /**
+     * Makes the health checks of these discovered backends due soon. The request may still be skipped if the cheaper
+     * checks of the owner's Traefik and the container's ports tell the result.
+     */
+    void soon(List<DiscoveredBackend> names) {
+        if (!names.isEmpty()) {
+            engine.within(names.stream().map(name -> name.backend().id()).toList(), spread(names.size()));
+        }
+    }
+
+    /** Checks the copies whose condition has changed, and their ports. */
+    void atOnce(List<DiscoveredBackend> copies) {
+        engine.within(
+                copies.stream()
+                        .flatMap(copy -> Stream.concat(
+                                Stream.of(copy.backend().id()),
+                                LocalContainerPortStates.ports(copy).stream()
+                                        .map(port -> new BackendId(LocalContainerPortStates.SERVICE, port))))
+                        .toList(),
+                copies.size() <= FEW ? Duration.ZERO : spread(copies.size()));
+    }
+
+    static Duration spread(int checks) {
+        return APART.multipliedBy(checks - 1L);
+    }
+}

@@ -1,0 +1,205 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.advertised.PeerTraefikUrlValidator;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.hops.ClientIpForwardingAdvice;
+import org.bolabaden.outrider.fleet.discovery.hops.ForwardingChangeEvents;
+import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
+import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
+import org.bolabaden.outrider.fleet.discovery.services.HealthCheckRateLimit;
+import org.bolabaden.outrider.fleet.discovery.services.RejectedHostClaimHandler;
+import org.bolabaden.outrider.fleet.discovery.services.RouteEvents;
+import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoute;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.observe.Event;
+
+/**
+ * The running configuration, the inputs from which discovery made it, and what follows for the checks. Immutable and pure.
+ *
+ * @param files the configuration in the user's files, with the services of Outrider's own labels
+ * @param known discovery's knowledge of the nodes at that time
+ * @param shared the services that were made from both
+ * @param copies the discovered backends
+ * @param watched those of them for which the user wrote no check
+ * @param paces the least time between two checks of a healthy backend, by its service
+ */
+public record ConfigWithDiscoveredServices(
+        Configuration files,
+        DiscoveredServicesMergeResult.Input known,
+        ForwardingMethodSelector choices,
+        DiscoveredServicesMergeResult shared,
+        Configuration running,
+        List<DiscoveredBackend> copies,
+        List<DiscoveredBackend> watched,
+        Map<ServiceName, Duration> paces) {
+
+    /**
+     * Puts the discovered routes into force.
+     *
+     * @param before the previous state, whose running configuration is reused if it is equal
+     */
+    public static ConfigWithDiscoveredServices of(
+            Configuration files,
+            DiscoveredServicesMergeResult.Input known,
+            ForwardingMethodSelector choices,
+            DiscoveredServicesMergeResult shared,
+            Optional<ConfigWithDiscoveredServices> before,
+            Instant now) {
+        Configuration running = running(files, shared.registry(), before, now);
+        List<DiscoveredBackend> copies = DiscoveredBackend.all(shared, known.containers());
+        return new ConfigWithDiscoveredServices(
+                files,
+                known,
+                choices,
+                shared,
+                running,
+                copies,
+                copies.stream().filter(DiscoveredBackend::hasDefaultCheck).toList(),
+                HealthCheckRateLimit.of(shared.routes(), files.registry().discovery(), choices.self())
+                        .least());
+    }
+
+    /** A configuration is dated when it changes, so that a later one is recognised by its time. */
+    private static Configuration running(
+            Configuration files, Registry all, Optional<ConfigWithDiscoveredServices> before, Instant now) {
+        if (before.isEmpty()) {
+            return all.equals(files.registry()) ? files : new Configuration(files.settings(), all, files.at());
+        }
+        Configuration last = before.get().running();
+        boolean same = before.get().files().equals(files) && last.registry().equals(all);
+        return same ? last : new Configuration(files.settings(), all, now);
+    }
+
+    /** Returns the state of a node without discovery. */
+    public static ConfigWithDiscoveredServices ofFiles(Configuration files) {
+        return of(
+                files,
+                new DiscoveredServicesMergeResult.Input(
+                        Map.of(), Map.of(), HopProbeSnapshot.NOTHING, "", DeadAndRenamedNodes.ALL_ALIVE),
+                ForwardingMethodSelector.of(files.settings(), files.registry(), Map.of(), HopProbeSnapshot.NOTHING),
+                new DiscoveredServicesMergeResult(List.of(), List.of(), List.of(), files.registry()),
+                Optional.empty(),
+                files.at());
+    }
+
+    /** Returns the least time between two checks of a healthy backend, or empty if its own interval holds. */
+    public Optional<Duration> pace(BackendId backend) {
+        return Optional.ofNullable(paces.get(backend.service()));
+    }
+
+    /** Returns the events for the routes, owners and hops that have changed since an earlier state. */
+    public Stream<Event> eventsSince(ConfigWithDiscoveredServices before) {
+        List<Event> events = new ArrayList<>(RouteEvents.between(before.shared.routes(), shared.routes()));
+        AccessControlMismatch.events(before.shared.routes(), shared.routes()).forEach(events::add);
+        ForwardingChangeEvents.between(before.hops(), hops()).forEach(events::add);
+        events.addAll(RouteEvents.moved(before.shared.refused(), shared.refused()));
+        return events.stream();
+    }
+
+    /** Returns the names whose visitors reach different containers depending on the node. */
+    public Stream<Cause> causes(Instant now) {
+        return new InconsistentRoutingDiagnostics(self(), this, now).all();
+    }
+
+    /**
+     * Returns what gets a request such as {@code example.org/api} at this node, or empty if no router takes it.
+     *
+     * @param home the routers of this node that are not shared
+     */
+    public Optional<RequestDestination> taker(List<LocalOnlyRouter> home, String asked) {
+        return new RequestRouterMatcher(this, home, RequestToExplain.of(asked)).taker();
+    }
+
+    NodeName self() {
+        return choices.self();
+    }
+
+    List<HopToPeerEntryPoint> hops() {
+        return choices.entryPoints().map(choices::to).toList();
+    }
+
+    /** Returns the backends of known routes whose owners have changed. Their next regular check may be far off. */
+    public Stream<BackendId> movedSince(ConfigWithDiscoveredServices before) {
+        Map<ServiceName, FleetWideRoute> earlier =
+                before.shared.routes().stream().collect(Collectors.toMap(FleetWideRoute::name, route -> route));
+        return shared.routes().stream()
+                .filter(route ->
+                        !earlier.getOrDefault(route.name(), route).owners().equals(route.owners()))
+                .flatMap(route -> before.running.registry().service(route.name()).stream())
+                .flatMap(service -> service.backends().stream())
+                .map(Backend::id);
+    }
+
+    /**
+     * Builds discovery's status for the operator.
+     *
+     * @param home the routers of this node that no hop can share
+     * @param fault why this node's Traefik cannot be read now
+     * @param edge the advice on the settings of this node's Traefik; empty if it was never read
+     * @param faults further lines of advice
+     */
+    public DiscoveryStatus status(
+            List<LocalOnlyRouter> home,
+            Optional<String> fault,
+            Optional<TraefikForwardingAdvice> edge,
+            List<String> faults) {
+        ClientIpForwardingAdvice hops = new ClientIpForwardingAdvice(choices);
+        Map<NodeName, Integer> offered = new TreeMap<>();
+        choices.offers()
+                .forEach((node, said) -> offered.put(node, (int) said.routes().stream()
+                        .filter(route -> route.gone().isEmpty())
+                        .count()));
+        List<String> refused = choices.nodes().peers().isEmpty()
+                ? List.of()
+                : new PeerTraefikUrlValidator(
+                                files.settings(), files.registry(), known.hops().resolved())
+                        .refusals(known.offers());
+        return new DiscoveryStatus(
+                true,
+                Stream.of(
+                                home.stream(),
+                                hops.atHome(),
+                                new RejectedHostClaimHandler(self(), shared.routes(), shared.refused())
+                                        .atHome(choices.own()
+                                                .map(NodeRouteAdvertisement::routes)
+                                                .orElse(List.of())))
+                        .flatMap(some -> some)
+                        .toList(),
+                fault,
+                offered,
+                Stream.of(
+                                edge.map(own -> own.lines(
+                                                choices, files.registry().discovery()))
+                                        .orElse(List.of()),
+                                refused,
+                                faults)
+                        .flatMap(List::stream)
+                        .toList(),
+                hops(),
+                shared.unserved(),
+                hops.excused().toList(),
+                refused);
+    }
+}

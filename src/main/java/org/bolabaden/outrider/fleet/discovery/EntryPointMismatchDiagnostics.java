@@ -1,0 +1,113 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.discovery.advertised.EntryPointSummary;
+import org.bolabaden.outrider.fleet.discovery.advertised.EntryPointSummary.Port;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.observe.NameListFormatter;
+
+/**
+ * Finds the ports at which the nodes' entry points differ. Pure.
+ *
+ * <p>The installer's Traefiks should be alike. An owner's own Traefiks may have other names, ports and middlewares on each host, so only
+ * their access control is compared.
+ */
+record EntryPointMismatchDiagnostics(SortedMap<String, EntryPointSummary> nodes) {
+    private static final String APPLY = "Run 'sudo outrider apply' on the node that has the right settings.";
+
+    static EntryPointMismatchDiagnostics among(DiscoveredServicesMergeResult.Input known) {
+        SortedMap<String, EntryPointSummary> living = new TreeMap<>();
+        known.offers()
+                .forEach((node, offers) -> offers.facts()
+                        .map(AdvertisedTraefikCapabilities::summary)
+                        .filter(summary ->
+                                !summary.ports().isEmpty() && !known.nodes().isDead(node))
+                        .ifPresent(summary -> living.put(node.value(), summary)));
+        return new EntryPointMismatchDiagnostics(living);
+    }
+
+    Stream<Cause> causes(Instant now) {
+        SortedMap<String, EntryPointSummary> installed = new TreeMap<>(nodes);
+        installed.values().removeIf(summary -> !summary.installed());
+        return nodes.values().stream()
+                .flatMap(summary -> summary.ports().stream())
+                .map(Port::port)
+                .distinct()
+                .flatMap(port -> new EntryPointMismatchDiagnostics(installed)
+                                .anyDifference(port)
+                                .map(why -> cause(port, why, APPLY, now))
+                                .or(() -> difference(port, Port::guards, EntryPointMismatchDiagnostics::middlewares)
+                                        .map(why -> cause(
+                                                port,
+                                                why,
+                                                "Give that entry point the same access control in each Traefik.",
+                                                now)))
+                                .stream());
+    }
+
+    private static Cause cause(String port, String why, String next, Instant now) {
+        return Cause.ofConfiguration(
+                CauseKind.DRIFT, port, "the nodes' entry points at port " + port + " differ", why, next, now);
+    }
+
+    private Optional<String> anyDifference(String port) {
+        return difference(port, Port::middlewares, EntryPointMismatchDiagnostics::middlewares)
+                .or(() -> difference(
+                        port, Port::definitions, one -> "version " + one.definitions() + " of " + middlewares(one)))
+                .or(() -> missing(port))
+                .or(() -> difference(port, Port::name, one -> "the name " + one.name()))
+                .or(() -> difference(port, Port::settings, one -> "version " + one.settings())
+                        .map(why -> "the redirection, TLS options, trusted proxies or asDefault differ: " + why));
+    }
+
+    private Optional<String> missing(String port) {
+        List<String> lacking = nodes.entrySet().stream()
+                .filter(node -> node.getValue().at(port).isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
+        return nodes.values().stream()
+                .flatMap(summary -> summary.at(port).stream())
+                .findFirst()
+                .filter(_ -> !lacking.isEmpty())
+                .map(one -> "the entry point " + one.name() + " is missing on " + NameListFormatter.of(lacking));
+    }
+
+    /** Says what each group of nodes has; empty if all nodes with that port agree in the aspect. */
+    private Optional<String> difference(String port, Function<Port, ?> aspect, Function<Port, String> words) {
+        if (nodes.values().stream()
+                        .flatMap(one -> one.at(port).stream())
+                        .map(aspect)
+                        .distinct()
+                        .count()
+                < 2) {
+            return Optional.empty();
+        }
+        Map<String, List<String>> groups = new LinkedHashMap<>();
+        nodes.forEach((node, summary) -> summary.at(port)
+                .ifPresent(one -> groups.computeIfAbsent(words.apply(one), _ -> new ArrayList<>())
+                        .add(node)));
+        return Optional.of(groups.entrySet().stream()
+                .map(group -> NameListFormatter.of(group.getValue())
+                        + (group.getValue().size() == 1 ? " has " : " have ")
+                        + group.getKey())
+                .collect(Collectors.joining("; ")));
+    }
+
+    private static String middlewares(Port port) {
+        String guards = port.guards().isEmpty() ? "" : " (access control: " + String.join(", ", port.guards()) + ")";
+        return port.middlewares().isEmpty() ? "no middleware" : String.join(", ", port.middlewares()) + guards;
+    }
+}

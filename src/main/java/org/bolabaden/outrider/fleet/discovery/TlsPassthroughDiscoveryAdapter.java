@@ -1,0 +1,160 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
+import org.bolabaden.outrider.fleet.discovery.localroutes.LocalOnlyRouterReasons;
+import org.bolabaden.outrider.fleet.discovery.localroutes.LocalPassthroughAdvertisingPolicy;
+import org.bolabaden.outrider.fleet.discovery.localroutes.NodePublicEntryPoints;
+import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughPeers;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
+import org.bolabaden.outrider.fleet.discovery.passthrough.ActiveStandbySniRelayPlanner;
+import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
+import org.bolabaden.outrider.fleet.discovery.services.TcpRouterHosts;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
+import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
+import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.names.HostResolver;
+
+/** Gives the decision on passed names what discovery knows of this node's Traefik and of the fleet. Pure. */
+public final class TlsPassthroughDiscoveryAdapter {
+
+    private TlsPassthroughDiscoveryAdapter() {}
+
+    /**
+     * Works out which names this node's Traefik offers for passing through.
+     *
+     * @param resolved the addresses of the nodes that are given by name
+     */
+    public static LocalSniClaims own(
+            TraefikPollResult traefik, Configuration files, Map<String, List<InetAddress>> resolved) {
+        Registry registry = files.registry();
+        NodeSettings settings = files.settings();
+        LocalPassthroughAdvertisingPolicy policy = new LocalPassthroughAdvertisingPolicy(
+                new LocalOnlyRouterReasons(registry.nameOf(settings.node()), registry.discovery(), traefik.config()),
+                new HostNameOwnershipRules(registry, DeadAndRenamedNodes.ALL_ALIVE),
+                NodeAddresses.of(settings, registry, resolved),
+                NodeConnectivityTestRouters.canBeWritten(settings.templates()));
+        Optional<String> visitors = NodePublicEntryPoints.find(
+                        traefik.edge(), settings.traefik(), traefik.config().entryPoints())
+                .names()
+                .secure();
+        return new LocalSniClaims(traefik.config(), traefik.version(), visitors, policy);
+    }
+
+    /** Describes the other nodes, as far as passing connections through needs it. */
+    public static PassthroughPeers fleet(
+            Configuration files, ForwardingMethodSelector fleet, UnavailablePassthroughReplicas outages) {
+        Set<String> claimed = fleet.offers().values().stream()
+                .flatMap(TlsPassthroughDiscoveryAdapter::claimedHosts)
+                .collect(Collectors.toSet());
+        Map<NodeName, PassthroughPeers.Peer> peers = new TreeMap<>();
+        fleet.offers().forEach((node, nodeOffers) -> peers.put(node, peer(nodeOffers, claimed, fleet.known())));
+        ActiveStandbySniRelayPlanner relays = relayPort(files.settings(), fleet)
+                .map(port -> ActiveStandbySniRelayPlanner.of(
+                        outages.holdings(),
+                        fleet.self(),
+                        peers,
+                        port,
+                        !fleet.known().through().isEmpty()))
+                .orElse(ActiveStandbySniRelayPlanner.NONE);
+        peers.remove(fleet.self());
+        HostNameOwnershipRules owners = new HostNameOwnershipRules(files.registry(), DeadAndRenamedNodes.ALL_ALIVE);
+        Map<NodeName, Set<String>> refused = new TreeMap<>();
+        fleet.offers()
+                .forEach((node, nodeOffers) -> refused.put(
+                        node,
+                        claimedHosts(nodeOffers)
+                                .filter(host -> owners.whyNot(host, node).isPresent())
+                                .collect(Collectors.toSet())));
+        return new PassthroughPeers(
+                        fleet.self(),
+                        fleet.nodes().peers().keySet(),
+                        peers,
+                        refused,
+                        fleet.nodes().ofAll(),
+                        outages)
+                .with(relays);
+    }
+
+    /** Relays need a Traefik that shares HAProxy's loopback, and the socket by which sessions are ended. */
+    private static Optional<Integer> relayPort(NodeSettings settings, ForwardingMethodSelector fleet) {
+        return settings.discovery()
+                .map(DiscoverySettings::hopBind)
+                .filter(bind -> bind.host().startsWith("127.")
+                        && settings.haproxy().socket().isPresent()
+                        && !fleet.targets().isEmpty())
+                .map(Endpoint::port);
+    }
+
+    private static Stream<String> claimedHosts(NodeRouteAdvertisement nodeOffers) {
+        return nodeOffers.passed().claims().stream().map(claim -> claim.name().host());
+    }
+
+    private static PassthroughPeers.Peer peer(
+            NodeRouteAdvertisement nodeOffers, Set<String> claimed, HopProbeSnapshot known) {
+        Endpoint edge = Endpoint.of(nodeOffers.edge());
+        return new PassthroughPeers.Peer(
+                NodeAddresses.addresses(Stream.of(edge.host()), known.resolved()).stream()
+                        .findFirst()
+                        .map(address -> new Endpoint(HostResolver.text(address), edge.port())),
+                nodeOffers.passed(),
+                httpsHosts(nodeOffers).filter(claimed::contains).collect(Collectors.toSet()),
+                nodeOffers.facts().map(facts -> facts.entryPoints().toString()).orElse(""),
+                nodeOffers.facts().filter(AdvertisedTraefikCapabilities::quiet).isPresent());
+    }
+
+    /** Returns the hosts for which the node has an HTTPS router, whether it shares that router or keeps it at home. */
+    private static Stream<String> httpsHosts(NodeRouteAdvertisement nodeOffers) {
+        return Stream.concat(
+                        nodeOffers.routes().stream()
+                                .filter(TcpRouterHosts::servesHttps)
+                                .map(AdvertisedRoute::host),
+                        nodeOffers.home().stream()
+                                .filter(TcpRouterHosts::servesHttps)
+                                .map(NodeRouteAdvertisement.HomeRouter::host))
+                .map(HostNameOrWildcard::text);
+    }
+
+    /**
+     * Returns the routers that no other node serves: the HTTP routers of the list that are not passed through, and the
+     * TCP and UDP routers that are not.
+     */
+    public static List<LocalOnlyRouter> home(List<LocalOnlyRouter> byHttp, PassthroughRouting through) {
+        return Stream.concat(
+                        byHttp.stream().filter(one -> !through.hasJudged(one.router()) || isPlain(one)),
+                        through.kept().stream()
+                                .map(one -> new LocalOnlyRouter(
+                                        one.router(), one.rule(), one.reason(), List.of(), List.of())))
+                .toList();
+    }
+
+    /**
+     * Returns true for a router at the plain HTTP entry point. Traefik splits a router by entry point, and only the
+     * parts with TLS are passed through.
+     */
+    private static boolean isPlain(LocalOnlyRouter router) {
+        return router.forPeers().stream().anyMatch(part -> part.schemes().contains(EntryPointScheme.HTTP));
+    }
+}

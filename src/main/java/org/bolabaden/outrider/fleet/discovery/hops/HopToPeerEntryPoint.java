@@ -1,0 +1,33 @@
+package org.bolabaden.outrider.fleet.discovery.hops;
+
+import java.util.Locale;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+
+/**
+ * How this node passes requests on to one entry point of another node.
+ *
+ * @param reason why the PROXY hop is not used, with the remedy; empty if it is
+ * @param broken whether both nodes are set up for the PROXY hop, and this node's proxies or a masquerade keep it from
+ *     working
+ * @param detour the node by way of which the requests go, since this node has no direct link
+ */
+public record HopToPeerEntryPoint(
+        NodeName node, EntryPointScheme scheme, Kind kind, String reason, boolean broken, Optional<NodeName> detour) {
+
+    /** The kind of hop. */
+    public enum Kind {
+        /** The hop keeps the visitor's address, so every route may use it. */
+        PROXY,
+        /**
+         * The hop by headers. The owner sees this node's address in place of the visitor's, so it is only for routes
+         * whose guards are known to work despite that.
+         */
+        HEADERS;
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+}

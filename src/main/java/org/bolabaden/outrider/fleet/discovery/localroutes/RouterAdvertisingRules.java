@@ -1,0 +1,97 @@
+package org.bolabaden.outrider.fleet.discovery.localroutes;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.WildcardHostRoutingGaps;
+import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
+import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
+import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+
+/**
+ * Says of each router that a Traefik has whether the other nodes can serve it too, and if not, why. Pure.
+ *
+ * @param self this node
+ * @param names the rules of services.yaml for hosts and middlewares
+ * @param nodes where requests of other nodes come from
+ */
+public record RouterAdvertisingRules(NodeName self, DiscoveryRules names, NodeAddresses nodes) {
+
+    /**
+     * The routers of a Traefik, sorted into shared and unshared ones.
+     *
+     * @param offered the shared routes, by host and router
+     * @param home the routers that are not shared
+     * @param closed hosts that no other node may answer for
+     * @param containers the containers behind the routes, by the routes' keys
+     * @param wide the routers for visitors that take hosts which they do not name
+     */
+    public record Judged(
+            List<AdvertisedRoute> offered,
+            List<LocalOnlyRouter> home,
+            Set<String> closed,
+            Map<String, LocalRouteContainer> containers,
+            List<WildcardRouter> wide,
+            WildcardHostRoutingGaps patterns) {
+
+        /** Returns the facts for patterns, with those of the hosts that no working router has. */
+        public WildcardHostRoutingGaps patternsBeside(List<HostNameOrWildcard> asked) {
+            Set<String> routed = Stream.concat(
+                            offered.stream().map(route -> route.host().text()),
+                            home.stream().flatMap(one -> one.hosts().stream()))
+                    .collect(Collectors.toSet());
+            return new WildcardHostRoutingGaps(
+                    patterns.unlisted(),
+                    Stream.concat(
+                                    patterns.unserved().stream(),
+                                    asked.stream().filter(host -> !routed.contains(host.text())))
+                            .distinct()
+                            .sorted()
+                            .toList());
+        }
+
+        /** Returns the keys of the routes that work on this node and are not shared. */
+        public Set<String> kept() {
+            Set<String> keys = home.stream()
+                    .flatMap(one -> one.hosts().stream().map(host -> host + " " + one.router()))
+                    .collect(Collectors.toSet());
+            offered.forEach(route -> keys.remove(route.key()));
+            return keys;
+        }
+    }
+
+    /** Judges the routers of a Traefik whose version is not known. */
+    public Judged judge(TraefikConfig config, NodePublicEntryPoints edge, Instant now) {
+        return judge(config, Optional.empty(), edge, now);
+    }
+
+    public Judged judge(
+            TraefikConfig config, Optional<TraefikVersion> version, NodePublicEntryPoints edge, Instant now) {
+        RouterChainResolver chains = new RouterChainResolver(config);
+        List<EntryPointRouters> entryPoints = Stream.of(EntryPointScheme.values())
+                .flatMap(scheme -> edge
+                        .entryPoint(scheme, config)
+                        .map(entryPoint -> new EntryPointRouters(
+                                scheme, config, chains, new HopWithoutProxyProtocolPolicy(names, nodes, entryPoint)))
+                        .stream())
+                .toList();
+        return new AdvertisedRouteCollector(
+                        new HostPatternAdvertisingRules(new LocalOnlyRouterReasons(self, names, config), version),
+                        edge.names(),
+                        entryPoints,
+                        now)
+                .of(config);
+    }
+}

@@ -1,0 +1,85 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+
+/**
+ * A route as all nodes serve it, merged from the equal offers of its owners.
+ *
+ * @param name the name of the service that it becomes
+ * @param owners the nodes that have the route, each with its offer; if none has it, those that had it last. With
+ *     {@code one-at-a-time} they are in failover order
+ * @param apart the nodes that have another application under the same name, each with its offer
+ * @param listed the nodes that services.yaml gives the host to, or the node of a single holder that has a second copy; else empty
+ * @param copies the owners' {@code X-Outrider-Copies} setting for the host
+ */
+public record FleetWideRoute(
+        ServiceName name,
+        Map<NodeName, AdvertisedRoute> owners,
+        Map<NodeName, AdvertisedRoute> apart,
+        List<NodeName> listed,
+        ReplicaMode copies) {
+    /** Returns the first owner's offer. All owners agree in everything that matters. */
+    public AdvertisedRoute route() {
+        return owners.values().iterator().next();
+    }
+
+    /** Returns when the first of the owners got the route. */
+    Instant since() {
+        return owners.values().stream()
+                .map(AdvertisedRoute::since)
+                .min(Instant::compareTo)
+                .orElse(Instant.EPOCH);
+    }
+
+    public List<NodeName> nodes() {
+        return List.copyOf(owners.keySet());
+    }
+
+    /**
+     * Returns the nodes that have another application under this name, unless services.yaml says which nodes own it.
+     */
+    List<NodeName> contesting() {
+        return listed.isEmpty() ? List.copyOf(apart.keySet()) : List.of();
+    }
+
+    /** Returns true if that node has a container with this route's rule, whether or not it was accepted as an owner. */
+    boolean isClaimedBy(NodeName node) {
+        return owners.containsKey(node) || apart.containsKey(node);
+    }
+
+    /** Whether that node has a container for the route, and services.yaml gives the host to other nodes. */
+    boolean displaces(NodeName node) {
+        return apart.containsKey(node) && !listed.isEmpty() && !listed.contains(node);
+    }
+
+    /**
+     * Adds the node to the route's owners if it has a container for the route but services.yaml gives the host to other
+     * nodes. Outrider's routers can then override that container's label, as they do for an unhealthy twin.
+     */
+    public FleetWideRoute asTwin(NodeName node) {
+        if (!displaces(node)) {
+            return this;
+        }
+        Map<NodeName, AdvertisedRoute> all = new LinkedHashMap<>(owners);
+        Map<NodeName, AdvertisedRoute> others = new TreeMap<>(apart);
+        all.put(node, others.remove(node));
+        return new FleetWideRoute(name, all, others, listed, copies);
+    }
+
+    public boolean isGone() {
+        for (AdvertisedRoute route : owners.values()) {
+            if (route.gone().isEmpty()) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

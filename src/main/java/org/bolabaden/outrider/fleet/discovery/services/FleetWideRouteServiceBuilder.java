@@ -1,0 +1,140 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.DiscoveredHostnameSettings;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.config.registry.TraefikHopBackendFactory;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
+import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
+import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.support.names.HostName;
+
+/**
+ * Makes the service of a shared route. Its backends are this node, if it has the container, and the owners that it may
+ * reach. Pure.
+ *
+ * @param rules the rules of services.yaml for discovered hosts
+ * @param containers this node's containers, by the keys of their routes
+ */
+record FleetWideRouteServiceBuilder(
+        NodeSettings settings,
+        DiscoveryRules rules,
+        ForwardingMethodSelector hops,
+        Map<String, LocalRouteContainer> containers) {
+
+    Service of(FleetWideRoute shared, List<RouteForwardingPlan> variants) {
+        DiscoveredHostnameSettings wanted = rules.of(shared.route().host().text());
+        Map<BackendId, Backend> backends = new LinkedHashMap<>();
+        shared.owners().forEach((node, own) -> {
+            if (node.equals(hops.self())
+                    || variants.stream().anyMatch(variant -> variant.edges().containsKey(node))) {
+                Backend backend = backend(shared.name(), node, own, wanted);
+                // If one owner is reached through another owner, both backends have the relaying node's address. Keep
+                // the relaying node's backend: it serves from its own twin, and forwards what it cannot serve.
+                backends.merge(
+                        backend.id(),
+                        backend,
+                        (first, other) -> hops.detour(first.node()).isPresent() ? other : first);
+            }
+        });
+        return new Service(
+                shared.name(),
+                ServicesYamlSection.HTTP,
+                List.of(),
+                OptionalInt.empty(),
+                wanted.balance(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                wanted.maintenance(),
+                List.copyOf(backends.values()),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.of(route(shared, variants, wanted)));
+    }
+
+    private Backend backend(ServiceName name, NodeName node, AdvertisedRoute own, DiscoveredHostnameSettings wanted) {
+        NodeRouteAdvertisement nodeOffers = Objects.requireNonNull(hops.offers().get(node));
+        String asked = askedName(own, wanted);
+        boolean here = node.equals(hops.self());
+        Backend through = TraefikHopBackendFactory.of(
+                new TraefikHopBackendFactory.Asked(
+                        name,
+                        asked,
+                        own.path()
+                                .filter(path -> own.whole()
+                                        || !Rule.asWritten(own.rule()).isExactPath(asked, path)),
+                        own.variant(own.mainScheme()).orElseThrow().needs().terms(),
+                        own.login(),
+                        own.host().isPattern() && asked.equals(own.askedName()),
+                        wanted.check()
+                                .filter(check -> own.path().isPresent()
+                                        && takes(own, check.request().path())),
+                        hops.detour(node).isPresent(),
+                        hops.ownMark()),
+                node,
+                here,
+                hops.edge(new NodeEntryPoint(node, own.mainScheme())).orElse(nodeOffers.edge()),
+                settings.discovery().flatMap(DiscoverySettings::caFile),
+                rules.schedule());
+        return Optional.ofNullable(containers.get(own.key()))
+                .filter(container -> here && container.login() && !DiscoveredBackend.isWatched(through))
+                .flatMap(LocalRouteContainer::address)
+                .map(port -> TraefikHopBackendFactory.asking(through, port))
+                .orElse(through);
+    }
+
+    /** The check in services.yaml may give a pattern a name that its application knows. */
+    private static String askedName(AdvertisedRoute route, DiscoveredHostnameSettings wanted) {
+        return wanted.check()
+                .flatMap(check -> check.request().host())
+                .filter(name -> route.host().covers(name)
+                        && HostName.isValid(name)
+                        && Rule.asWritten(route.rule()).mayTake(name))
+                .orElseGet(route::askedName);
+    }
+
+    private static boolean takes(AdvertisedRoute route, String path) {
+        return Rule.asWritten(route.rule()).answer(route.askedName(), path.replaceFirst("[?].*", "")) != Rule.Answer.NO;
+    }
+
+    private DiscoveredRoute route(
+            FleetWideRoute shared, List<RouteForwardingPlan> variants, DiscoveredHostnameSettings wanted) {
+        AdvertisedRoute first = shared.route();
+        return new DiscoveredRoute(
+                first.router(),
+                first.rule(),
+                first.host(),
+                askedName(first, wanted),
+                first.path().orElse("/"),
+                first.guard(),
+                first.http2(),
+                first.sticky(),
+                variants,
+                hops.own().map(NodeRouteAdvertisement::entryPoints).orElse(TraefikEntryPointNames.UNKNOWN),
+                shared.since(),
+                shared.contesting(),
+                shared.copies(),
+                hops.ownMark());
+    }
+}

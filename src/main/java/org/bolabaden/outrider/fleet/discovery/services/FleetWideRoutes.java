@@ -1,0 +1,142 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
+import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
+import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+
+/**
+ * The routes that all nodes serve: one named route for each group of twins that {@link HostNameOwnershipRules} lets serve. Pure,
+ * and equal on all nodes that have the same offers.
+ *
+ * @param routes sorted by the names of their services
+ * @param refused the claims that get no visitors from other nodes
+ */
+public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostNameClaim> refused) {
+
+    private static final int LONGEST_NAME = 253;
+
+    /**
+     * Names the routes that have won their hosts.
+     *
+     * @param offered the route behind each claim by Traefik's labels
+     * @param owners the result of the contest between both kinds of label
+     * @param files the registry of services.yaml, with the services of Outrider's own labels
+     */
+    public static FleetWideRoutes of(Map<Claim, AdvertisedRoute> offered, HostNameOwnership owners, Registry files) {
+        HostNameOwnership ownership = owners.ofTraefik();
+        Map<HostNameOrWildcard, List<RejectedHostNameClaim>> refused = ownership.refused().stream()
+                .collect(Collectors.groupingBy(refusal -> refusal.claim().host()));
+        Map<HostNameOrWildcard, ReplicaMode> copies = copies(ownership);
+        Set<ServiceName> taken = new HashSet<>(files.services().keySet());
+        List<FleetWideRoute> routes = new ArrayList<>();
+        for (List<Claim> twins : oldestFirst(ownership)) {
+            HostNameOrWildcard host = twins.getFirst().host();
+            ServiceName name = name(offer(oldest(twins), offered), taken);
+            taken.add(name);
+            ReplicaMode said = Objects.requireNonNull(copies.get(host));
+            routes.add(new FleetWideRoute(
+                    name,
+                    byNode(twins, offered, said.takesTurns() ? new LinkedHashMap<>() : new TreeMap<>()),
+                    byNode(apart(twins, refused.getOrDefault(host, List.of())), offered, new TreeMap<>()),
+                    refused.getOrDefault(host, List.of()).stream()
+                                    .anyMatch(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.SECOND_COPY
+                                            && refusal.claim().hasRuleOf(twins.getFirst()))
+                            ? twins.stream().map(Claim::node).toList()
+                            : files.discovery().of(host.text()).nodes(),
+                    said));
+        }
+        routes.sort(Comparator.comparing(FleetWideRoute::name));
+        return new FleetWideRoutes(List.copyOf(routes), ownership.refused());
+    }
+
+    /** Returns each host's setting for copies. The strictest setting of any owner holds for all routes of the host. */
+    private static Map<HostNameOrWildcard, ReplicaMode> copies(HostNameOwnership ownership) {
+        Map<HostNameOrWildcard, ReplicaMode> copies = new HashMap<>();
+        ownership.served().stream()
+                .flatMap(List::stream)
+                .forEach(claim -> copies.merge(claim.host(), claim.copies(), ReplicaMode::stricter));
+        return copies;
+    }
+
+    /** Orders the routes by age. The older route gets the shorter name, so that a new route renames no service. */
+    private static List<List<Claim>> oldestFirst(HostNameOwnership ownership) {
+        return ownership.served().stream()
+                .sorted(Comparator.comparing(FleetWideRoutes::oldest, Claim.OLDEST_FIRST))
+                .toList();
+    }
+
+    private static Claim oldest(List<Claim> twins) {
+        return twins.stream().min(Claim.OLDEST_FIRST).orElseThrow();
+    }
+
+    /**
+     * Returns the claims of containers that have the same rule as these twins, but were refused the host name.
+     * Containers on dead nodes that have been replaced are left out.
+     */
+    private static List<Claim> apart(List<Claim> twins, List<RejectedHostNameClaim> refused) {
+        return refused.stream()
+                .filter(refusal -> refusal.kind() != RejectedHostNameClaim.Kind.REPLACED)
+                .filter(refusal -> refusal.holder().map(twins::contains).orElse(true))
+                .map(RejectedHostNameClaim::claim)
+                .filter(twins.getFirst()::hasRuleOf)
+                .toList();
+    }
+
+    private static Map<NodeName, AdvertisedRoute> byNode(
+            List<Claim> claims, Map<Claim, AdvertisedRoute> offered, Map<NodeName, AdvertisedRoute> into) {
+        claims.forEach(claim -> into.putIfAbsent(claim.node(), offer(claim, offered)));
+        return into;
+    }
+
+    /** Returns the route behind a claim. If the claim was split by scheme, it returns that part of the route. */
+    private static AdvertisedRoute offer(Claim claim, Map<Claim, AdvertisedRoute> offered) {
+        AdvertisedRoute whole = offered.get(claim);
+        if (whole != null) {
+            return whole;
+        }
+        EntryPointScheme scheme =
+                claim.requests().priorities().keySet().iterator().next();
+        return offered.entrySet().stream()
+                .filter(one -> one.getKey().host().equals(claim.host())
+                        && one.getKey().at(scheme).equals(claim))
+                .map(one -> one.getValue().at(scheme))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Names a route's service: by the host alone if the route takes all of it, and else by host and router. */
+    private static ServiceName name(AdvertisedRoute route, Set<ServiceName> taken) {
+        String router = route.router().replaceFirst("@[^@]*$", "").replaceAll("[^A-Za-z0-9.-]", "-");
+        if (route.whole() && !taken.contains(shortened(route.host().sample()))) {
+            return shortened(route.host().sample());
+        }
+        return Optional.of(shortened(route.host().sample() + "_" + router))
+                .filter(name -> !taken.contains(name))
+                .orElseGet(() -> shortened(route.host().sample() + "_"
+                        + Integer.toHexString(route.rule().hashCode()) + "-" + router));
+    }
+
+    private static ServiceName shortened(String name) {
+        return new ServiceName(name.substring(0, Math.min(name.length(), LONGEST_NAME)));
+    }
+}

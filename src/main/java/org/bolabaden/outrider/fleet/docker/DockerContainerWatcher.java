@@ -1,0 +1,237 @@
+package org.bolabaden.outrider.fleet.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
+
+/**
+ * Follows the containers that Docker runs on this node, on a thread of its own. It subscribes to events first and lists
+ * the containers then, so that nothing is missed in between. While Docker does not answer, its last list counts.
+ */
+public final class DockerContainerWatcher implements Stage {
+    /**
+     * After this time without an event Docker is asked anew, because an idle Docker and a hung one are equally silent.
+     */
+    private static final Duration SILENCE = Duration.ofSeconds(30);
+
+    private static final Duration AFTER_FAULT = Duration.ofSeconds(1);
+    private static final Duration LONGEST_TURN = Duration.ofMinutes(10);
+    private static final int REPORTED_AT = 3;
+
+    private final Runnable changed;
+    private final Runnable eventListener;
+    private final EventSink events;
+    private final InstantSource clock;
+    private final PeriodicWorker worker;
+    private volatile Optional<Path> socket = Optional.empty();
+    private volatile Optional<LocalPublishedServices> seen = Optional.empty();
+    private volatile boolean heard;
+    private boolean working;
+    // The fields below are used only by the worker's thread.
+    private final ContainerTransitionTracker changes = new ContainerTransitionTracker();
+    private final ContainerExitReasons exits = new ContainerExitReasons();
+    private final ContainerUpdateTracker updates = new ContainerUpdateTracker();
+    private final AutoRemovedContainerCrashes crashes = new AutoRemovedContainerCrashes();
+    private final RemovedComposeContainerDetector vanishing = new RemovedComposeContainerDetector();
+    private final PauseAndCrashDetector troubles = new PauseAndCrashDetector();
+    private Map<String, String> vanished = Map.of();
+    private Set<String> troubled = Set.of();
+    private Map<String, ContainerState> removed = Map.of();
+    private List<Container> running = List.of();
+    private ContainerStates states =
+            new ContainerStates(Map.of(), List.of(), Set.of(), List.of(), ContainerLifecycleInfo.NONE);
+    private Instant listedAt = Instant.EPOCH;
+    private int failures;
+
+    /**
+     * Creates the stage, which does not ask Docker yet.
+     *
+     * @param changed is run when a container starts, ends, or is about to end
+     * @param eventListener is run after each event that may change Traefik's routers, and must not block
+     */
+    public DockerContainerWatcher(Runnable changed, Runnable eventListener, EventSink events, InstantSource clock) {
+
+        this.changed = changed;
+        this.eventListener = eventListener;
+        this.events = events;
+        this.clock = clock;
+        this.worker = new PeriodicWorker(
+                "docker",
+                LONGEST_TURN,
+                AFTER_FAULT,
+                Duration.ZERO,
+                this::turn,
+                bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
+    }
+
+    /**
+     * Returns the services that this node's container labels publish; empty if Docker was not asked or never answered.
+     */
+    public Optional<LocalPublishedServices> seen() {
+        return seen;
+    }
+
+    /** Returns true while Docker's events arrive. */
+    public boolean isHeard() {
+        return heard;
+    }
+
+    @Override
+    public synchronized void configure(Configuration now) {
+        socket = now.settings().discovery().flatMap(DiscoverySettings::docker);
+        if (!working && socket.isPresent()) {
+            working = true;
+            worker.start();
+        }
+    }
+
+    private Duration turn() {
+        Optional<Path> wanted = socket;
+        if (wanted.isEmpty()) {
+            seen = Optional.empty();
+            return SILENCE;
+        }
+        DockerApi api = new DockerApi(wanted.get());
+        Instant begun = clock.instant();
+        try {
+            String version = api.version();
+            api.follow(version, SILENCE, () -> list(api, version), event -> heard(event, api, version));
+            return AFTER_FAULT;
+        } catch (IOException gone) {
+            // A silent event stream is no fault yet. A hung Docker will not answer the next request either, while an
+            // idle one will.
+            if (gone instanceof SocketTimeoutException && failures == 0 && !listedAt.isBefore(begun)) {
+                return Duration.ZERO;
+            }
+            if (++failures == REPORTED_AT) {
+                events.emit(Event.warn("docker_failed")
+                        .reason(gone.getMessage()
+                                + "; Outrider uses the last known containers; check that Docker is running"
+                                + " and that discovery.docker in watcher.yaml names Docker's socket"));
+            }
+            return AFTER_FAULT;
+        } finally {
+            heard = false;
+        }
+    }
+
+    private void list(DockerApi api, String version) throws IOException {
+        Instant now = clock.instant();
+        JsonNode all = api.listAll(version);
+        changes.correct(all, now);
+        running = ContainerListParser.read(all);
+        changes.listed(all, now);
+        exits.follow(all, id -> api.state(version, id));
+        states = ContainerStates.read(all, exits::of, changes::wasStopped);
+        updates.listed(all, running, now);
+        removed = crashes.listed(all, running, states.byRequest().keySet(), now);
+        vanished = vanishing.listed(all, running, now);
+        troubled = troubles.listed(all, now);
+        listedAt = now;
+        heard = true;
+        if (failures >= REPORTED_AT) {
+            events.emit(Event.info("docker_recovered").reason(api.socket() + " answers"));
+        }
+        failures = 0;
+        take();
+    }
+
+    private void heard(JsonNode event, DockerApi api, String version) throws IOException {
+        String action =
+                event.path("Action").asText(event.path("status").asText()).replaceFirst(":.*", "");
+        JsonNode about = event.path("Actor").path("Attributes");
+        String container = about.path("name").asText();
+        if (action.equals("kill")) {
+            String id = event.at("/Actor/ID").asText(container);
+            String signal = about.path("signal").asText();
+            boolean stops = StopSignals.stops(signal, () -> api.stopSignal(version, id));
+            if (stops) {
+                changes.signalled(container, clock.instant());
+            }
+            // Podman names no signal. That withdraws no container, but an end that follows is the owner's doing.
+            if (stops || signal.isEmpty()) {
+                updates.signalled(container, clock.instant());
+                crashes.signalled(container, clock.instant());
+                take();
+            }
+            return;
+        }
+        boolean outdated =
+                switch (action) {
+                    case "die" -> died(container, about.path("exitCode").asInt(), clock.instant());
+                    case "start" -> changes.started(container);
+                    default -> false;
+                };
+        // List the containers again only if the event is newer than the last listing, so that forty containers that
+        // start at once cause only a few requests to Docker.
+        if (outdated || time(event).isAfter(listedAt)) {
+            list(api, version);
+        }
+        eventListener.run();
+    }
+
+    /** Returns true if the last list is outdated. */
+    private boolean died(String container, int code, Instant now) {
+        boolean updated = updates.died(container, now);
+        boolean crashed = crashes.died(container, code, now);
+        if (crashed) {
+            troubles.crashed(container, now);
+        }
+        return changes.died(container, code, now) || updated || crashed;
+    }
+
+    private static Instant time(JsonNode event) {
+        long nanos = event.path("timeNano").asLong();
+        return nanos == 0 ? Instant.MAX : Instant.EPOCH.plusNanos(nanos);
+    }
+
+    private ContainerLifecycleInfo news() {
+        Set<String> entries = new HashSet<>(updates.entries());
+        entries.addAll(troubled);
+        return new ContainerLifecycleInfo(entries, removed, vanished, OutriderLabels.checks(running.stream()));
+    }
+
+    private void take() {
+        Instant now = clock.instant();
+
+        // A program may survive any signal but SIGKILL. So only a copy in a pool, which loses nothing by it, is
+        // withdrawn early.
+        LocalPublishedServices next = OutriderLabels.read(running.stream()
+                        .filter(container -> !changes.isStopping(container.place(), now)
+                                || OutriderLabels.copies(container).takesTurns())
+                        .toList())
+                .with(states.with(changes.all()).with(news()));
+        seen = Optional.of(next);
+        changed.run();
+    }
+
+    @Override
+    public void start() {}
+
+    @Override
+    public Stream<ThreadHeartbeat> heartbeats() {
+        return Stream.of(worker.heartbeat());
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+    }
+}

@@ -1,0 +1,66 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+
+/**
+ * The backends for which an observer has just reported another status than this node has. That triggers a check here,
+ * and is never a verdict. Immutable and pure.
+ *
+ * @param down backends that an observer has taken down, and that are not down here
+ * @param up backends that an observer has brought up, and that are down here
+ */
+public record BackendsToRecheck(Set<BackendId> down, Set<BackendId> up) {
+    public BackendsToRecheck {
+        down = Set.copyOf(down);
+        up = Set.copyOf(up);
+    }
+
+    /**
+     * Finds the new differences between two snapshots of the peers.
+     *
+     * @param own gives this node's status of a backend; empty if this node does not have the backend
+     */
+    public static BackendsToRecheck between(
+            Peers before,
+            Peers after,
+            HealthCheckAssignment assignment,
+            Function<BackendId, Optional<BackendVerdict.Status>> own) {
+        Set<BackendId> down = new HashSet<>();
+        Set<BackendId> up = new HashSet<>();
+        for (Peer member : after.members()) {
+            Map<BackendId, BackendVerdict.Status> was = notUp(before.of(member.node()));
+            Map<BackendId, BackendVerdict.Status> is = notUp(Optional.of(member));
+            if (was == is || !member.up()) {
+                continue;
+            }
+            is.forEach((backend, status) -> {
+                boolean news = status == BackendVerdict.Status.DOWN && was.get(backend) != BackendVerdict.Status.DOWN;
+                if (news && assignment.observes(member.node(), backend) && isHeld(own, backend, false)) {
+                    down.add(backend);
+                }
+            });
+            was.keySet().stream()
+                    .filter(backend -> !is.containsKey(backend))
+                    .filter(backend -> assignment.observes(member.node(), backend) && isHeld(own, backend, true))
+                    .forEach(up::add);
+        }
+        return new BackendsToRecheck(down, up);
+    }
+
+    private static Map<BackendId, BackendVerdict.Status> notUp(Optional<Peer> member) {
+        return member.flatMap(Peer::view).map(NodeReport::notUp).orElse(Map.of());
+    }
+
+    private static boolean isHeld(
+            Function<BackendId, Optional<BackendVerdict.Status>> own, BackendId backend, boolean asDown) {
+        return own.apply(backend)
+                .filter(status -> (status == BackendVerdict.Status.DOWN) == asDown)
+                .isPresent();
+    }
+}

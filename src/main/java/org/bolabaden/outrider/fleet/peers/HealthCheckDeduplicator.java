@@ -1,0 +1,147 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.health.verdicts.ReducedCheckFrequencyPolicy;
+
+/**
+ * Makes this node check a backend seldom if other nodes observe it, as long as the peers' store works. It checks at
+ * once when an observer reports a status that differs from this node's. Every verdict remains this node's own.
+ * Thread-safe.
+ */
+public final class HealthCheckDeduplicator implements ReducedCheckFrequencyPolicy {
+    // Checks are spread by this much per node, so that a thousand nodes that hear of one backend do not check it at the
+    // same instant.
+    private static final Duration SPREAD_PER_NODE = Duration.ofMillis(2);
+
+    // The probe loop turns at least once a second. Ten seconds without a turn mean a hang, not a busy machine.
+    private static final Duration HUNG = Duration.ofSeconds(10);
+
+    private final Vertx vertx;
+    private final HealthTracker health;
+    private final ProbeEngine engine;
+    private final Supplier<Configuration> running;
+    private volatile HealthCheckAssignment assignment = HealthCheckAssignment.ALL;
+    private volatile Peers fleet = Peers.NONE;
+
+    /**
+     * Creates the stage that shares out health checks among the nodes. Until it first does so, this node checks every
+     * backend.
+     */
+    public HealthCheckDeduplicator(
+            Vertx vertx, HealthTracker health, ProbeEngine engine, Supplier<Configuration> running) {
+        this.vertx = vertx;
+        this.health = health;
+        this.engine = engine;
+        this.running = running;
+    }
+
+    /** Returns the present assignment of observers to backends. */
+    HealthCheckAssignment duties() {
+        return assignment;
+    }
+
+    /**
+     * Recomputes which nodes check each backend at its normal interval. Without a working peers' store (Redis or etcd),
+     * this node checks them all.
+     *
+     * @param trusted true if the store was read and written just now
+     */
+    synchronized void share(Peers present, boolean trusted) {
+        fleet = present;
+        Configuration now = running.get();
+        NodeSettings settings = now.settings();
+        HealthCheckAssignment before = assignment;
+        HealthCheckAssignment next = trusted && settings.peers().store().isPresent()
+                ? HealthCheckAssignment.of(
+                        settings.node(),
+                        present.alive(),
+                        now.registry().backends(),
+                        settings.peers().observers())
+                : HealthCheckAssignment.ALL;
+        assignment = next;
+        Set<BackendId> more = next.newSince(before);
+        if (!more.isEmpty()) {
+            engine.within(more, settings.healthChecks().schedule().interval());
+        }
+    }
+
+    /** Checks the backends for which an observer has just reported another status than this node has. */
+    void heard(Peers before, Peers after) {
+        fleet = after;
+        if (!after.isShared()) {
+            return;
+        }
+        BackendsToRecheck news = BackendsToRecheck.between(before, after, assignment, this::status);
+        NodeSettings.HealthChecks checks = running.get().settings().healthChecks();
+        news.down()
+                .forEach(backend -> afterRandomDelay(
+                        after, () -> engine.suspect(backend, checks.consecutiveFailures(), checks.succession())));
+        news.up().forEach(backend -> afterRandomDelay(after, () -> engine.probeSoon(backend)));
+    }
+
+    private void afterRandomDelay(Peers heardBy, Runnable check) {
+        long most = SPREAD_PER_NODE.multipliedBy(heardBy.members().size()).toMillis();
+        vertx.setTimer(1 + ThreadLocalRandom.current().nextLong(most + 1), now -> check.run());
+    }
+
+    private Optional<BackendVerdict.Status> status(BackendId backend) {
+        return health.of(backend).map(BackendHealth::verdict).map(BackendVerdict::status);
+    }
+
+    /** Returns true if this node's probe loop is running. A node whose loop hangs must publish no report. */
+    public boolean isChecking() {
+        return engine.statistics().sinceLastTurn().compareTo(HUNG) < 0;
+    }
+
+    /** Returns the form of this node's report that is published in the store. */
+    NodeReport telling(NodeReport own) {
+        return own.forMany(assignment);
+    }
+
+    @Override
+    public Optional<Duration> pace(BackendId backend, BackendVerdict.Status settled) {
+        HealthCheckAssignment now = assignment;
+        Optional<Duration> seldom = now.seldom(backend);
+        return seldom.isPresent() && agree(now, backend, settled) ? seldom : Optional.empty();
+    }
+
+    /**
+     * Returns true if all observers of the backend report this node's status of it. Otherwise this node checks at the
+     * normal interval.
+     */
+    private boolean agree(HealthCheckAssignment now, BackendId backend, BackendVerdict.Status settled) {
+        Peers present = fleet;
+        Registry registry = running.get().registry();
+        for (NodeName observer : now.observers(backend)) {
+            Optional<NodeReport> view = present.of(observer).filter(Peer::up).flatMap(Peer::view);
+            if (view.filter(one -> one.isOf(registry))
+                    .map(one -> one.notUp().getOrDefault(backend, BackendVerdict.Status.UP))
+                    .filter(said -> said == settled)
+                    .isEmpty()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns how many backends this node checks at their normal interval. */
+    long observed() {
+        return health.snapshot().keySet().stream()
+                .filter(backend -> assignment.seldom(backend).isEmpty())
+                .count();
+    }
+}

@@ -1,0 +1,361 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.peers.PollSchedule.Outcome;
+import org.bolabaden.outrider.fleet.peers.auth.AuthenticationInfoHeader;
+import org.bolabaden.outrider.fleet.peers.auth.PeerAuthHandshake;
+import org.bolabaden.outrider.fleet.peers.auth.PeerAuthHandshake.Ask;
+import org.bolabaden.outrider.fleet.peers.auth.PeerAuthHandshake.Reply;
+import org.bolabaden.outrider.fleet.peers.auth.PeerAuthHandshake.Step;
+import org.bolabaden.outrider.fleet.peers.auth.PeerRequestNonces;
+import org.bolabaden.outrider.fleet.peers.auth.PeerToken;
+import org.bolabaden.outrider.support.internals.VertxLoops;
+import org.bolabaden.outrider.support.observe.TimerCoalescer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends requests to one peer, one after the other, and interprets its answers. The {@link PeerAuthHandshake} decides how each
+ * request is authenticated, and only answers that are proven to be the peer's count. If no token is configured, all
+ * answers count.
+ */
+final class PeerPoller implements AutoCloseable {
+    private static final int OK = 200;
+    private static final int NOT_MODIFIED = 304;
+    private static final int NOT_AUTHORIZED = 401;
+    private static final int FORBIDDEN = 403;
+
+    private final Vertx vertx;
+    private final PeerClient client;
+    private final PeerReportTracker listener;
+    private final PeerPollTarget line;
+    private final NodeName peer;
+    private final URI url;
+    private final String asked;
+    private final NodeSettings.Peers settings;
+    private final PeerToken token;
+    private final BooleanSupplier waiting;
+    private volatile PeerAuthHandshake handshake = PeerAuthHandshake.NEW;
+    // The plain token is sent to the peer's address only if that address has sent it to us after this time, since
+    // another program may have taken the address. It is when the last connection ended, or the peer last answered
+    // without being sent the token.
+    private volatile Optional<Long> callsCountSince = Optional.empty();
+    // The ETag of the last answer, which the peer need not send again.
+    private volatile Optional<String> tag = Optional.empty();
+    private volatile Optional<NodeRouteAdvertisement> offers = Optional.empty();
+    private volatile Optional<NodeReport> lastReport = Optional.empty();
+    private volatile Outcome lastOutcome = Outcome.FAILED;
+    private volatile boolean closed;
+
+    /**
+     * An answer of the peer.
+     *
+     * @param byToken whether it was sent the token itself
+     */
+    private record Heard(PeerClient.Answer answer, boolean byToken) {}
+
+    /** When the next request is sent, and with which token if that has been read already. */
+    private record Next(Duration pause, Optional<PeerToken.Loaded> token) {}
+
+    /** Thrown for an answer that does not prove knowledge of the token. */
+    private static final class NotBelieved extends Exception {
+        private static final long serialVersionUID = 1;
+
+        NotBelieved(String why) {
+            super(why, null, false, false);
+        }
+    }
+
+    /**
+     * Starts polling the peer.
+     *
+     * @param waiting whether the peer is asked to hold its answer until it has news
+     */
+    PeerPoller(
+            Vertx vertx,
+            PeerClient client,
+            PeerReportTracker listener,
+            PeerPollTarget line,
+            NodeSettings.Peers settings,
+            PeerToken token,
+            BooleanSupplier waiting) {
+        this.vertx = vertx;
+        this.client = client;
+        this.listener = listener;
+        this.line = line;
+        this.peer = line.asked();
+        this.url = line.url();
+        this.asked = url.toString().replaceFirst("/+$", "") + NodeReportJson.PATH;
+        this.settings = settings;
+        this.token = token;
+        this.waiting = waiting;
+        vertx.getOrCreateContext().runOnContext(begin -> ask(Optional.empty()));
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+
+    private void ask(Optional<PeerToken.Loaded> justRead) {
+        if (!closed) {
+            PollSchedule pace = new PollSchedule(interval(), waiting.getAsBoolean());
+            Duration patience = pace.patience(tag.isPresent());
+            Map<String, String> headers = new HashMap<>();
+            headers.put(PeerRequestSender.HEADER, listener.introduction());
+            tag.ifPresent(known -> headers.put("If-None-Match", known));
+            if (line.isRelayed()) {
+                headers.put(PeerReportCollector.ABOUT, line.about().value());
+            } else {
+                listener.checkNotices()
+                        .takeFor(peer)
+                        .ifPresent(checks -> headers.put(PeerProbeCountExchange.HEADER, checks));
+            }
+            if (patience.isPositive()) {
+                headers.put(PeerReportCollector.WAIT, Long.toString(patience.toMillis()));
+            }
+            long began = System.nanoTime();
+            Duration within = PeerReportCollector.DEADLINE.plus(patience);
+            // Vert.x times a future that has no context on a thread of Netty's, which then never sleeps for long.
+            VertxLoops.succeededOn(vertx.getOrCreateContext())
+                    .compose(_ -> talk(justRead, headers, within))
+                    .timeout(within.toMillis(), TimeUnit.MILLISECONDS)
+                    .transform(heard -> vertx.executeBlocking(
+                            () -> next(pause(pace, handleResult(heard.result(), heard.cause()), began))))
+                    .otherwise(bug -> new Next(pause(pace, Outcome.FAILED, began), Optional.empty()))
+                    .onSuccess(this::goOn);
+        }
+    }
+
+    private Future<Heard> talk(Optional<PeerToken.Loaded> justRead, Map<String, String> headers, Duration within) {
+        return settings.tokenFile()
+                .map(file -> justRead.map(Future::succeededFuture)
+                        .orElseGet(() -> vertx.executeBlocking(() -> token.read(file), false))
+                        .compose(known -> new Talk(known, headers, within).begin()))
+                .orElseGet(() -> send(headers, within).map(answer -> new Heard(answer, false)));
+    }
+
+    private Duration pause(PollSchedule pace, Outcome outcome, long began) {
+        Outcome before = lastOutcome;
+        lastOutcome = outcome;
+        return pace.pause(before, outcome, Duration.ofNanos(System.nanoTime() - began));
+    }
+
+    /**
+     * Prepares the next request to the peer, on a worker thread. If it follows without a pause, the token file is read
+     * now, which saves a second switch to a worker.
+     */
+    private Next next(Duration pause) {
+        try {
+            Optional<Path> file = pause.isZero() && !closed ? settings.tokenFile() : Optional.empty();
+            return new Next(pause, file.isPresent() ? Optional.of(token.read(file.get())) : Optional.empty());
+        } catch (IOException unreadable) {
+            // The next request reads the token file again, and reports the failure.
+            return new Next(pause, Optional.empty());
+        }
+    }
+
+    private void goOn(Next next) {
+        if (next.pause().isZero()) {
+            ask(next.token());
+        } else {
+            vertx.setTimer(Math.max(1, next.pause().toMillis()), again -> ask(Optional.empty()));
+        }
+    }
+
+    /** Returns the polling interval in whole milliseconds, shortened so that the answers come while this process is awake anyway. */
+    private Duration interval() {
+        return Duration.ofMillis(
+                Math.ceilDiv(TimerCoalescer.pause(settings.interval()).toNanos(), 1_000_000));
+    }
+
+    private Future<PeerClient.Answer> send(Map<String, String> headers, Duration within) {
+        return client.get(asked, headers, within, this::beginAnew);
+    }
+
+    private void beginAnew() {
+        callsCountSince = Optional.of(token.callers().now());
+    }
+
+    /** Passes the peer's answer, or its failure, to the listener. Runs on a worker thread. */
+    private Outcome handleResult(@Nullable Heard heard, @Nullable Throwable failure) {
+        if (closed) {
+            return Outcome.FAILED;
+        }
+        if (heard == null) {
+            return fail(failure == null ? "no answer" : PeerClient.why(failure), failure instanceof NotBelieved);
+        }
+        PeerClient.Answer answer = heard.answer();
+        if (answer.status() == NOT_MODIFIED && tag.isPresent() && tag.equals(answer.tag())) {
+            answered(Optional.empty(), heard.byToken());
+            return Outcome.SAME;
+        }
+        if (isRemoval(answer)) {
+            listener.membership().toldRemoved(peer);
+        }
+        return answer.status() == OK
+                ? acceptReport(answer, heard.byToken())
+                : fail("HTTP " + answer.status() + remedy(answer));
+    }
+
+    /** Returns true if the peer says that this node is removed. The handshake has verified the proof of an answer that has one. */
+    private boolean isRemoval(PeerClient.Answer answer) {
+        boolean proven = settings.tokenFile().isEmpty()
+                || AuthenticationInfoHeader.read(answer.headers().get(AuthenticationInfoHeader.HEADER))
+                        .isPresent();
+        return proven && answer.status() == FORBIDDEN && answer.tag().equals(Optional.of(PeerAdmission.REMOVED_TAG));
+    }
+
+    private static String remedy(PeerClient.Answer answer) {
+        return switch (answer.status()) {
+            case NOT_AUTHORIZED ->
+                ": the peer requires the token in its peers.token_file, which must be the same on" + " all nodes";
+            case FORBIDDEN ->
+                NodeReportJson.problem(answer.body().getBytes())
+                        .map(detail -> ": " + detail)
+                        .orElse("");
+            default -> "";
+        };
+    }
+
+    private Outcome acceptReport(PeerClient.Answer answer, boolean byToken) {
+        try {
+            NodeReport view = NodeReportJson.read(answer.body().getBytes());
+            if (!view.node().couldBe(line.about())) {
+                return fail("it is the sidecar of " + view.node() + ", expected that of " + peer
+                        + "; check that node's address in services.yaml or peers.list");
+            }
+            tag = answer.tag();
+            // Unchanged offers keep their object, so that later comparisons succeed by identity.
+            offers = view.offers().equals(offers) ? offers : view.offers();
+            NodeReport report = view.of(line.about()).offering(offers, view.containers(), view.deadProxies());
+            Outcome outcome = lastReport.filter(report::saysTheSameAs).isPresent() ? Outcome.SAME : Outcome.NEWS;
+            lastReport = Optional.of(report);
+            answered(lastReport, byToken);
+            return outcome;
+        } catch (IllegalArgumentException foreign) {
+            return fail(String.valueOf(foreign.getMessage()));
+        }
+    }
+
+    private void answered(Optional<NodeReport> news, boolean byToken) {
+        if (line.isRelayed()) {
+            listener.relayed(line.about(), peer, news);
+        } else {
+            listener.answered(peer, news, byToken);
+        }
+    }
+
+    private Outcome fail(String why) {
+        return fail(why, true);
+    }
+
+    private Outcome fail(String why, boolean answered) {
+        tag = Optional.empty();
+        if (line.isRelayed()) {
+            listener.unrelayed(line.about());
+        } else if (answered) {
+            listener.mistaken(peer, url + ": " + why);
+        } else {
+            listener.failed(peer, url + ": " + why);
+        }
+        return Outcome.FAILED;
+    }
+
+    /** One request to the peer, and a second try if the first answer showed how the request must be authenticated. */
+    private final class Talk {
+        private final PeerToken.Loaded known;
+        private final Duration within;
+        private final Map<String, String> headers;
+        private final PeerAuthHandshake.Call call;
+
+        Talk(PeerToken.Loaded known, Map<String, String> headers, Duration within) {
+            this.within = within;
+            this.known = known;
+            this.headers = headers;
+            this.call = new PeerAuthHandshake.Call(peer.value(), known.key(), token.random());
+        }
+
+        Future<Heard> begin() {
+            return isTrusted().compose(trusted -> ask(handshake.first(call, trusted), false));
+        }
+
+        private Future<Heard> ask(Ask ask, boolean again) {
+            Map<String, String> all = new HashMap<>(headers);
+            if (again) {
+                all.remove(PeerReportCollector.WAIT);
+            }
+            switch (ask) {
+                case Ask.Plain nothing -> {}
+                case Ask.Proof(PeerRequestNonces question) -> all.put("Authorization", question.header(known.key()));
+                case Ask.Token itself -> all.put("Authorization", "Bearer " + known.text());
+            }
+            return send(all, within)
+                    .compose(answer -> isTrusted()
+                            .compose(trusted -> answer.body().length() == 0
+                                    ? Future.succeededFuture(step(ask, answer, again, trusted))
+                                    : vertx.executeBlocking(() -> step(ask, answer, again, trusted), false))
+                            .compose(step -> switch (step) {
+                                case Step.Again more -> ask(more.ask(), true);
+                                case Step.Taken taken -> taken(answer, taken.byToken());
+                                case Step.Refused refused -> refused(answer, refused.why());
+                            }));
+        }
+
+        /**
+         * Advances the handshake. Unless the answer is empty this runs on a worker thread, because a peer may send a
+         * large body to verify.
+         */
+        private Step step(Ask ask, PeerClient.Answer answer, boolean again, boolean trusted) {
+            Step step = handshake.after(ask, reply(answer), call, again, trusted);
+            handshake = step.next();
+            return step;
+        }
+
+        private Future<Heard> taken(PeerClient.Answer answer, boolean byToken) {
+            if (!byToken) {
+                beginAnew();
+            }
+            return Future.succeededFuture(new Heard(answer, byToken));
+        }
+
+        /**
+         * Closes the connection to a server that is not believed. The real peer may listen there soon, and must get the
+         * next request.
+         */
+        private Future<Heard> refused(PeerClient.Answer answer, String why) {
+            return answer.connection().close().transform(closed -> Future.failedFuture(new NotBelieved(why)));
+        }
+
+        /** Returns true if the plain token may be sent to the peer's address now. */
+        private Future<Boolean> isTrusted() {
+            if ("https".equalsIgnoreCase(url.getScheme())) {
+                return Future.succeededFuture(true);
+            }
+            return client.addresses(url)
+                    .map(addresses -> token.callers().know(addresses, known.key(), callsCountSince));
+        }
+
+        private static Reply reply(PeerClient.Answer answer) {
+            return new Reply(
+                    answer.status(),
+                    PeerRequestNonces.nonceIn(String.join(", ", answer.headers().getAll("WWW-Authenticate"))),
+                    AuthenticationInfoHeader.read(answer.headers().get(AuthenticationInfoHeader.HEADER)),
+                    answer.tag().orElse(""),
+                    ByteBuffer.wrap(answer.body().getBytes()));
+        }
+    }
+}

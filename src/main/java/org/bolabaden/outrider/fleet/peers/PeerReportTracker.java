@@ -1,0 +1,373 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
+import org.bolabaden.outrider.config.registry.PeerList;
+import org.bolabaden.outrider.config.registry.RegistryVersion;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.peers.auth.PeerToken;
+import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.drain.PeerDrainSupplier;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+import org.bolabaden.outrider.support.files.BackgroundWriter;
+import org.bolabaden.outrider.support.files.FailedWriteRetrier;
+import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.ObservableValue;
+import org.bolabaden.outrider.support.observe.TimerCoalescer;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
+import org.bolabaden.outrider.support.tls.ReloadingTlsFiles;
+import org.bolabaden.outrider.support.tls.TlsFileReloadEvents;
+
+/**
+ * Keeps the reports of the other sidecars. When their drains change, it saves the reports to disk and asks for a new
+ * plan. Thread-safe. It never blocks, because the Sentinels' messages arrive on the same event loop.
+ */
+public final class PeerReportTracker implements Stage, DiagnosticsProvider, FailedWriteRetrier {
+    private static final long LOOK_MILLIS = 2_000;
+    // Listing the interfaces of a Docker host takes milliseconds, so it is done only at every fifteenth look.
+    private static final int LOOKS_AN_ADDRESS_HOLDS = 15;
+
+    private final Vertx vertx;
+    private final Inputs inputs;
+    private final Followers followers;
+    private final EventSink events;
+    private final InstantSource clock;
+    private final PeerToken token = new PeerToken();
+    private final PeerProbeCountExchange checkNotices = new PeerProbeCountExchange();
+    private final PeerReportCollector exchange;
+    private final PeerStoreSync store;
+    private final PeerReportsFile file;
+    private final Map<NodeName, NodeReport> remembered;
+    private final Object changing = new Object();
+    private volatile Peers fleet = Peers.NONE;
+    private final ObservableValue<LatestPeerReports> facts = new ObservableValue<>(Peers.NONE.facts());
+    private volatile PeerDisagreements differences = PeerDisagreements.NONE;
+    private final BackgroundWriter disk = new BackgroundWriter("peers-file");
+    private final BackgroundWriter rosterDisk = new BackgroundWriter("members-file");
+    private final Membership membership;
+    private final AtomicLong looks = new AtomicLong();
+    private volatile Optional<NodeSettings> settings = Optional.empty();
+    // The looks in a row at which this node was removed and had no router to another node. Traefik needs a moment to
+    // load its files.
+    private final AtomicLong looksWithdrawn = new AtomicLong();
+    private final FailureReportingStateWriter stateWriter;
+    private Optional<Long> timer = Optional.empty();
+    private volatile boolean started;
+
+    /**
+     * What the stage reads of the other stages. None is called while the stages are being made.
+     *
+     * @param own supplies this node's present report
+     * @param drains supplies all drains in force, from this node or another; it must be quick
+     * @param edition supplies the edition that this node offers
+     * @param sharing assigns the checks to nodes, if the fleet has a store
+     * @param primaries gives the address of a service's offered primary; for an empty name, that of the only service with a primary
+     */
+    public record Inputs(
+            Supplier<NodeReport> own,
+            Supplier<Configuration> running,
+            Supplier<Drains> drains,
+            Supplier<Optional<RegistryVersion>> edition,
+            Supplier<HealthCheckDeduplicator> sharing,
+            Function<Optional<ServiceName>, Optional<Endpoint>> primaries) {}
+
+    /**
+     * Who is told of the peers' news. None is called before the stage has started, and only the last may block.
+     *
+     * @param planner is run when the peers' drains change
+     * @param routing is run when the members, or the routes that they offer, change
+     * @param certificates is run when a peer's certificates change, or a peer begins or stops answering
+     * @param registry is run every few seconds, since what the peers have told may end a hold
+     */
+    public record Followers(Runnable planner, Runnable routing, Runnable certificates, Runnable registry) {}
+
+    /** Creates the stage with the peers' saved reports. It asks no peer yet. */
+    public PeerReportTracker(
+            Vertx vertx,
+            NodeSettings first,
+            Inputs inputs,
+            Followers followers,
+            EventSink events,
+            InstantSource clock) {
+        Path stateDirectory = first.stateDir();
+        this.vertx = vertx;
+        this.inputs = inputs;
+        this.followers = followers;
+        this.events = events;
+        this.clock = clock;
+        this.exchange = new PeerReportCollector(vertx, token, this);
+        this.store = new PeerStoreSync(vertx, inputs, events, clock, this::change);
+        this.file = PeerReportsFile.in(stateDirectory);
+        this.stateWriter =
+                new FailureReportingStateWriter(events, "after a restart, the drains of unreachable peers would not be known");
+        this.remembered = read();
+        this.membership = new Membership(
+                first,
+                stateDirectory,
+                new Membership.Inputs(
+                        this::fleet,
+                        () -> LocalInterfaceAddresses.read().reachable(),
+                        rosterDisk::submit,
+                        this::onMembersChanged),
+                events,
+                clock);
+    }
+
+    private Map<NodeName, NodeReport> read() {
+        try {
+            return file.read();
+        } catch (IOException unreadable) {
+            events.emit(Event.warn("state_unreadable")
+                    .reason(unreadable.getMessage() + "; until the peers answer, their drains are not applied"));
+            return Map.of();
+        }
+    }
+
+    private void onMembersChanged() {
+        // The first list of members is an input of the routing, which does not exist yet.
+        if (started) {
+            followers.routing().run();
+        }
+    }
+
+    @Override
+    public void start() {
+        started = true;
+        timer = Optional.of(vertx.setPeriodic(
+                TimerCoalescer.millisToNext(Duration.ofMillis(LOOK_MILLIS)),
+                LOOK_MILLIS,
+                tick -> vertx.executeBlocking(this::look, false)));
+    }
+
+    private PeerDisagreements look() {
+        if (looks.incrementAndGet() % LOOKS_AN_ADDRESS_HOLDS == 0
+                && !fleet.members().isEmpty()) {
+            membership.readAddresses();
+        }
+        membership.tidy();
+        looksWithdrawn.set(membership.isRemoved() && !passesOn() ? looksWithdrawn.get() + 1 : 0);
+        followers.registry().run();
+        return fleet.members().isEmpty() && differences.equals(PeerDisagreements.NONE)
+                ? differences
+                : compare(
+                        inputs.own().get(),
+                        inputs.running().get(),
+                        inputs.sharing().get().duties());
+    }
+
+    private boolean passesOn() {
+        try {
+            return PassthroughRouters.passesOn(
+                    settings.map(NodeSettings::templates).orElse(List.of()));
+        } catch (IOException unreadable) {
+            return true;
+        }
+    }
+
+    /** Returns who is in the fleet. */
+    public Membership membership() {
+        return membership;
+    }
+
+    /** Returns what this node says of itself in each request to a peer. */
+    String introduction() {
+        return membership.header(inputs.edition().get(), looksWithdrawn.get() > 1);
+    }
+
+    /** Returns true until each peer has answered or failed once. This node does not know so long whether it was removed while it was away. */
+    public boolean isAsking() {
+        Peers now = fleet;
+        return settings.isEmpty()
+                || (!now.isShared()
+                        && now.members().stream()
+                                .anyMatch(peer -> peer.contact() == Peer.Contact.UNKNOWN && peer.failures() == 0));
+    }
+
+    /** Returns what the routing needs of the peers. */
+    public LatestPeerReports facts() {
+        return facts.get().within(membership.isRemoved(), membership.closedAddresses());
+    }
+
+    @Override
+    public List<Cause> causes(Instant now) {
+        return Stream.concat(
+                        membership.causes(now).stream(),
+                        differences.causes(inputs.edition().get().isPresent(), now).stream())
+                .toList();
+    }
+
+    @Override
+    public void configure(Configuration running) {
+        membership.configure(running);
+        Map<NodeName, URI> wanted = PeerList.of(running.settings(), running.registry());
+        boolean byStore = running.settings().peers().store().isPresent();
+        change(now -> now.following(wanted, remembered, byStore, clock.instant()));
+        settings = Optional.of(running.settings());
+        Optional<HealthCheckTlsSettings.Credentials> own = running.settings().clientCredentials();
+        exchange.follow(
+                running.settings().peers().showing(own),
+                byStore ? Map.of() : wanted,
+                running.settings().discovery().isPresent());
+        store.follow(running, wanted.keySet());
+    }
+
+    /** Returns the notices by which the nodes tell each other of their checks. */
+    public PeerProbeCountExchange checkNotices() {
+        return checkNotices;
+    }
+
+    /** Supplies the peers' drains. A plan may be made before this stage is configured, and then gets those that were saved. */
+    public Supplier<PeerDrainSupplier> drains(Configuration first) {
+        Map<NodeName, URI> wanted = PeerList.of(first.settings(), first.registry());
+        Peers saved = Peers.NONE.following(wanted, remembered, false, clock.instant());
+        return () -> settings.isEmpty() ? saved : fleet;
+    }
+
+    /** Publishes this node's report in the store soon, because it has changed. */
+    public void publishSoon() {
+        store.publishSoon();
+    }
+
+    private PeerDisagreements compare(NodeReport own, Configuration running, HealthCheckAssignment duties) {
+        PeerDisagreements.Step step =
+                differences.look(own, running.registry().backends(), fleet, duties, clock.instant());
+        differences = step.next();
+        step.events().forEach(events::emit);
+        return differences;
+    }
+
+    /**
+     * Records a good answer from a peer.
+     *
+     * @param news its report; empty if that is unchanged
+     * @param byToken true if the peer had to be sent the plain token
+     */
+    void answered(NodeName peer, Optional<NodeReport> news, boolean byToken) {
+        change(now -> now.answered(peer, news, clock.instant()).sentToken(peer, byToken));
+    }
+
+    /** Records that a peer's address gave a wrong answer. */
+    void mistaken(NodeName peer, String why) {
+        change(now -> now.mistaken(peer, why, clock.instant()));
+    }
+
+    /** Records that a peer did not answer. */
+    void failed(NodeName peer, String why) {
+        change(now -> now.failed(peer, why, clock.instant()));
+    }
+
+    /**
+     * Records a report that another peer has relayed for one that does not answer this node. Empty news mean an
+     * unchanged report.
+     */
+    void relayed(NodeName peer, NodeName by, Optional<NodeReport> news) {
+        change(now -> now.relayed(peer, by, news, clock.instant()));
+    }
+
+    /** Records that a peer's report could not be fetched through a relay. */
+    void unrelayed(NodeName peer) {
+        change(now -> now.unrelayed(peer, clock.instant()));
+    }
+
+    /** Reports that the certificates for requests to peers were replaced, or cannot be used. */
+    void looked(ReloadingTlsFiles.Look look) {
+        TlsFileReloadEvents.of("peers", look).ifPresent(events::emit);
+    }
+
+    private void change(UnaryOperator<Peers> step) {
+        synchronized (changing) {
+            Peers before = fleet;
+            Peers after = step.apply(before).withoutLostRelays(clock.instant());
+            fleet = after;
+            facts.set(after.facts());
+            membership.publishEditions();
+            after.members().stream()
+                    .filter(peer -> peer.answersDirectly()
+                            && !before.of(peer.node()).map(Peer::heard).equals(Optional.of(peer.heard())))
+                    .forEach(peer -> peer.view().ifPresent(report -> membership.answered(peer.node(), report)));
+            exchange.askOthers(after.relays());
+            PeerEvents.between(before, after, inputs.drains().get(), clock.instant())
+                    .forEach(events::emit);
+            store.changed(before, after);
+            if (!before.made().equals(after.made()) || !before.revoked().equals(after.revoked())) {
+                keep();
+                followers.planner().run();
+                followers.routing().run();
+            }
+            if (!before.offers().equals(after.offers())
+                    || !PeerLiveness.of(before).equals(PeerLiveness.of(after))
+                    || !before.healthyRoutes().equals(after.healthyRoutes())) {
+                followers.routing().run();
+            }
+            if (!PeerSecretsFetcher.of(before).equals(PeerSecretsFetcher.of(after))) {
+                followers.certificates().run();
+            }
+        }
+    }
+
+    private void keep() {
+        disk.submit(() -> stateWriter.write(() -> file.write(fleet)));
+    }
+
+    @Override
+    public boolean hasFailedWrite() {
+        return stateWriter.isBehind();
+    }
+
+    @Override
+    public void retryFailedWrite() {
+        if (stateWriter.isBehind()) {
+            keep();
+        }
+    }
+
+    /** The peers, as they are seen from here. */
+    public Peers fleet() {
+        return fleet;
+    }
+
+    /** Returns the token with which this node and its peers authenticate each other. */
+    public PeerToken token() {
+        return token;
+    }
+
+    /** Registers the meters of the peers and of their store. */
+    public void register(DynamicSeriesMeters meters, Supplier<String> registry, HealthCheckDeduplicator observers) {
+        new PeerMetrics(this::fleet, registry, () -> differences, store::isTrusted, observers::observed)
+                .register(meters);
+    }
+
+    @Override
+    public void close() {
+        disk.close();
+        rosterDisk.close();
+        timer.ifPresent(vertx::cancelTimer);
+        exchange.close();
+        store.close();
+    }
+}

@@ -1,0 +1,143 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
+import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
+import org.bolabaden.outrider.fleet.discovery.RequestDestination;
+import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniRouteStatus;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
+import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
+
+/** Answers other stages' questions from the last routing decision. Thread-safe, and never blocks. */
+public final class CurrentRoutingQueries {
+
+    private final Supplier<RoutingDecision> routing;
+    private final FleetRoutingInputSources sources;
+    private final MemoizedResult<DiscoveryStatus> status = new MemoizedResult<>();
+    private final MemoizedResult<ServiceContainers> serviceContainers = new MemoizedResult<>();
+
+    CurrentRoutingQueries(Supplier<RoutingDecision> routing, FleetRoutingInputSources sources) {
+        this.routing = routing;
+        this.sources = sources;
+    }
+
+    /** Returns the discovered backends for which the user wrote no check. */
+    public List<DiscoveredBackend> watched() {
+        return routing.get().state().map(ConfigWithDiscoveredServices::watched).orElse(List.of());
+    }
+
+    /** Returns all discovered backends. */
+    public List<DiscoveredBackend> copies() {
+        return routing.get().state().map(ConfigWithDiscoveredServices::copies).orElse(List.of());
+    }
+
+    /** Returns the least time between two checks of a healthy backend, or empty if its own interval holds. */
+    public Optional<Duration> pace(BackendId backend) {
+        return routing.get().state().flatMap(state -> state.pace(backend));
+    }
+
+    /** Returns for each drained container of this node whether Traefik still sends it visitors. */
+    public Map<BackendId, Boolean> drainedServing() {
+        return sources.drained.serving();
+    }
+
+    /** Returns this node's offers to its peers, or empty if discovery is off or Traefik was not read yet. */
+    public Optional<NodeRouteAdvertisement> own() {
+        return routing.get().report().offers();
+    }
+
+    /** Returns true while a node that has lost its state does not know its containers. Its peers would take them for stopped. */
+    public boolean lacksOwnContainers() {
+        return routing.get()
+                .discovered()
+                .map(DiscoveryRoutingResult::facts)
+                .filter(facts -> facts.recovering() && StateLossRecovery.lacksContainers(facts))
+                .isPresent();
+    }
+
+    /** Returns the latest offers of every node, this one included. */
+    public Map<NodeName, NodeRouteAdvertisement> told() {
+        return routing.get().discovered().map(now -> now.saved().routes()).orElse(Map.of());
+    }
+
+    /** Returns the state of each name that any node passes through. */
+    public List<SniRouteStatus> passed() {
+        return routing.get().discovered().map(now -> now.passed().names()).orElse(List.of());
+    }
+
+    /** Returns the labels of Outrider's own that give no working service on this node, with the reasons. */
+    public List<NotReached> notReached() {
+        return routing.get().discovered().map(DiscoveryRoutingResult::notReached).orElse(List.of());
+    }
+
+    /** Returns why names that this node asks for have no working router in its Traefik; none while that cannot be read. */
+    public List<SiteRequestPathFault> labelFaults() {
+        return sources.poller.fault().isPresent()
+                ? List.of()
+                : routing.get().discovered().map(DiscoveryRoutingResult::labelFaults).orElse(List.of());
+    }
+
+    /** Returns the names of the services that containers have by Outrider's own labels. */
+    public Set<String> labelledServices() {
+        return routing.get()
+                .discovered()
+                .map(DiscoveryRoutingResult::labelledServices)
+                .orElse(Set.of());
+    }
+
+    /** Returns the containers that run on this node; none if Docker is not read. */
+    public List<Container> containers() {
+        return routing.get().discovered().map(DiscoveryRoutingResult::containers).orElse(List.of());
+    }
+
+    /** Returns which containers stand behind this node's copies; none if Docker is not read. */
+    public ServiceContainers serviceContainers() {
+        return routing.get()
+                .discovered()
+                .flatMap(now -> now.facts()
+                        .own()
+                        .docker()
+                        .map(docker -> serviceContainers.of(
+                                List.of(now.ownCopies(), docker), () -> ServiceContainers.of(now.ownCopies(), docker))))
+                .orElse(ServiceContainers.NONE);
+    }
+
+    /** Returns the node that relays this node's requests for the given one, or empty if they go there directly. */
+    public Optional<NodeName> detour(NodeName node) {
+        return own().map(offers -> offers.links().detours().get(node));
+    }
+
+    /** Returns what gets a request such as {@code example.org/api} at this node, or empty if no router takes it. */
+    public Optional<RequestDestination> taker(String asked) {
+        RoutingDecision now = routing.get();
+        return now.discovered()
+                .map(details -> details.taker(asked))
+                .orElseGet(() -> ConfigWithDiscoveredServices.ofFiles(now.running()).taker(List.of(), asked));
+    }
+
+    /** Returns what {@code outrider discovered} shows. */
+    public DiscoveryStatus status() {
+        return routing.get().discovered().map(this::status).orElse(DiscoveryStatus.OFF);
+    }
+
+    private DiscoveryStatus status(DiscoveryRoutingResult now) {
+        List<LocalOnlyRouter> home = now.home();
+        Optional<String> fault = sources.poller.fault();
+        List<String> faults = sources.faults();
+        return status.of(
+                List.of(now.state(), home, fault, now.advice(), faults),
+                () -> now.state().status(home, fault, now.advice(), faults));
+    }
+}

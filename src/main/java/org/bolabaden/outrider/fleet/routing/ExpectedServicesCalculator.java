@@ -1,0 +1,61 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.gone.GoneService;
+import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.gone.StoredRouteClaimKey;
+import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServicePlan;
+
+/**
+ * Turns the services that the proxies have into those that the operator wants, for the verdict, the API and the metrics. The two differ
+ * where containers are gone. The proxies keep a removed name for a while, and have nothing for a stopped TCP router or path. Pure.
+ */
+public final class ExpectedServicesCalculator {
+
+    private ExpectedServicesCalculator() {}
+
+    /** Returns the plan without the services that have ended, and with a service without backends for each other gone name. */
+    public static Plan of(Plan plan) {
+        PlannedRouting routing = PlannedRouting.of(plan);
+        GoneServices gone = routing.gone();
+        if (gone.all().isEmpty()) {
+            return plan;
+        }
+        Set<ServiceName> ended = gone.ended().keySet();
+        List<PassthroughService> passed = routing.passed().stream()
+                .filter(name -> !ended.contains(name.service().name()))
+                .toList();
+        Set<ServiceName> passedNames =
+                passed.stream().map(name -> name.service().name()).collect(Collectors.toSet());
+        Map<ServiceName, ServicePlan> services = new LinkedHashMap<>(plan.services());
+        services.keySet().removeAll(ended);
+        gone.down().forEach((name, copies) -> {
+            if (!passedNames.contains(name) && !copies.stream().allMatch(GoneService::drained)) {
+                services.putIfAbsent(
+                        name, withoutBackends(name, copies.getFirst().name()));
+            }
+        });
+        return plan.with(services).with(routing.with(passed));
+    }
+
+    private static ServicePlan withoutBackends(ServiceName name, StoredRouteClaimKey gone) {
+        Service service = gone.port() == 0
+                ? Service.ofContainers(
+                        name, ServicesYamlSection.HTTP, OptionalInt.empty(), List.of(), ReplicaMode.UNSAID)
+                : Service.ofContainers(
+                        name, ServicesYamlSection.TCP, OptionalInt.of(gone.port()), List.of(), ReplicaMode.UNSAID);
+        return new ServicePlan(service, List.of(), Optional.empty(), Map.of(), false);
+    }
+}

@@ -1,0 +1,178 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.net.InetAddress;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.TlsPassthroughDiscoveryAdapter;
+import org.bolabaden.outrider.fleet.discovery.LocalAdvertisedRoutes;
+import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
+import org.bolabaden.outrider.fleet.docker.ContainerStates;
+import org.bolabaden.outrider.fleet.docker.LabelledHostsAndPorts;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
+import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
+import org.bolabaden.outrider.fleet.gone.MissingServiceNotice;
+import org.bolabaden.outrider.fleet.gone.StoredRouteClaimKey;
+import org.bolabaden.outrider.fleet.holder.ElectionMembership;
+import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
+import org.bolabaden.outrider.fleet.holder.HostClaimPrecedenceMerger;
+import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
+import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
+import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
+import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+
+/** The steps of {@link FleetRouting} that find what each node offers, and what it has ceased to offer. Pure. */
+record FleetAdvertisedRoutesCollector(
+        FleetRoutingInput facts,
+        PreviousRoutingState memory,
+        Configuration files,
+        ConfiguredNodes members,
+        RoutingStepCache steps) {
+
+    private record Before(FleetRouteClaims claims) {}
+
+    private record Own(FleetRouteClaims claims) {}
+
+    private record Told(FleetRouteClaims claims) {}
+
+    /** Returns this node's claims at the last decision. */
+    FleetRouteClaims before() {
+        LocalRouteClaims last = memory.own;
+        List<Object> inputs = List.of(members.self(), last.offers(), last.containers());
+        return steps.of(Before.class, inputs, () -> new Before(last.claims(members.self())))
+                .claims();
+    }
+
+    LocalRouteClaims own(Optional<LocalSniClaims> names) {
+        StoppedContainerClaimRetention stopped = stopped();
+        LocalAdvertisedRoutes routes = memory.own
+                .traefik()
+                .after(facts.own().traefik(), files, resolved(), facts.links().links(), stopped)
+                .besideContainers(askedBelowPatterns());
+        LocalRouteClaims own = memory.own.after(
+                routes,
+                names,
+                facts.own()
+                        .docker()
+                        .map(docker ->
+                                docker.offersOf(place -> memory.holders.ledger().projectOn(members.self(), place))),
+                stopped);
+        return asksDocker() ? own : new LocalRouteClaims(routes, own.passed(), List.of(), own.begun());
+    }
+
+    private List<HostNameOrWildcard> askedBelowPatterns() {
+        return files.registry()
+                .discovery()
+                .belowPatterns(facts.own().docker().flatMap(LocalPublishedServices::states).stream()
+                        .flatMap(states ->
+                                new LabelledHostsAndPorts(states.byRequest().keySet()).hosts()));
+    }
+
+    Optional<LocalSniClaims> ownNames() {
+        return facts.own()
+                .traefik()
+                .map(reading -> steps.of(
+                        LocalSniClaims.class,
+                        List.of(reading.config(), reading.version(), reading.edge(), files, resolved()),
+                        () -> TlsPassthroughDiscoveryAdapter.own(reading, files, resolved())));
+    }
+
+    RankedAdvertisedRoutes offers(LocalRouteClaims own, FleetRouteClaims before, FleetGoneServiceNotices ledger) {
+        NodeName self = members.self();
+        Set<NodeName> longDead = FleetAdvertisedRoutes.overdue(facts.links().dead(), facts.now());
+        Set<String> stopped = stoppedPassedNames(ledger);
+        Set<NodeName> complete = complete(own);
+        List<HostClaimPrecedence> stored = memory.holders.ledger().ranks();
+        List<Object> ofSelf = List.of(own.offers(), own.containers(), own.begun(), stopped);
+        List<Object> inputs =
+                List.of(members, facts.peers(), ofSelf, stored, complete, longDead, memory.offers.overdue(facts.now()));
+        FleetAdvertisedRoutes told = steps.of(
+                FleetAdvertisedRoutes.class,
+                inputs,
+                () -> memory.offers.after(members, facts.peers(), own, longDead, facts.now()));
+        Told unranked = steps.of(
+                Told.class,
+                List.of(told.routes(), told.containers()),
+                () -> new Told(FleetRouteClaims.of(told.routes(), told.containers())));
+        return steps.of(RankedAdvertisedRoutes.class, inputs, () -> {
+            ElectionMembership fleet = RouteHolderElectionState.view(facts, members);
+            Stream<HostClaimPrecedence> recalled = own.begun().isEmpty()
+                    ? Stream.empty()
+                    : fleet.ofEarlierRelease().stream()
+                            .flatMap(peer -> agesBy(peer).ranksOf(self));
+            HostClaimPrecedenceMerger decision = new HostClaimPrecedenceMerger(
+                    fleet, unranked.claims().all(), before.all(), stopped, complete, longDead);
+            return RankedAdvertisedRoutes.of(told, decision.after(stored, recalled, memory.offers.longDead()));
+        });
+    }
+
+    private Set<String> stoppedPassedNames(FleetGoneServiceNotices ledger) {
+        StoppedContainerClaimRetention stopped = stopped();
+        return ledger.of(members.self()).stream()
+                .filter(one -> one.name().kind() == StoredRouteClaimKey.Kind.PASSED
+                        && stopped.keeps(one.name().id(), one.since()))
+                .map(one -> one.name().id())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the nodes that have their state and have told all their claims. A node's first answer may lack its routes. */
+    private Set<NodeName> complete(LocalRouteClaims own) {
+        Set<NodeName> nodes = new HashSet<>();
+        facts.peers().offers().forEach((peer, offers) -> {
+            if (agesBy(peer).begun().isEmpty()
+                    && (offers.isPresent() || !memory.offers.routes().containsKey(peer))) {
+                nodes.add(peer);
+            }
+        });
+        if (own.begun().isEmpty() && own.traefik().isRead() && !StateLossRecovery.lacksContainers(facts)) {
+            nodes.add(members.self());
+        }
+        return nodes;
+    }
+
+    private HostOwnershipTimestampReport agesBy(NodeName peer) {
+        return facts.peers().ages().getOrDefault(peer, HostOwnershipTimestampReport.NONE);
+    }
+
+    FleetGoneServiceNotices ledger(LocalRouteClaims own, FleetRouteClaims before) {
+        NodeName self = members.self();
+        GoneServicesState last = memory.gone;
+        FleetRouteClaims claims = steps.of(
+                        Own.class, List.of(self, own.offers(), own.containers()), () -> new Own(own.claims(self)))
+                .claims();
+        Optional<ContainerStates> docker = facts.own().docker().flatMap(LocalPublishedServices::states);
+        boolean asksDocker = asksDocker();
+        List<Object> routes = List.of(own.traefik().isRead(), own.traefik().missed());
+        List<Object> known = List.of(last.ledger(), last.names(), last.expired(facts.now()));
+        List<Object> inputs = List.of(members, facts.peers().gone(), before, claims, routes, docker, asksDocker, known);
+        return steps.of(FleetGoneServiceNotices.class, inputs, () -> {
+            List<MissingServiceNotice> missing = last.own(
+                            self, before, claims, own.traefik(), docker, asksDocker, facts.now())
+                    .after(last.ledger().of(self), facts.now());
+            return last.ledger()
+                    .after(self, missing, members.peers(), facts.peers().gone());
+        });
+    }
+
+    private boolean asksDocker() {
+        return files.settings().discovery().flatMap(DiscoverySettings::docker).isPresent();
+    }
+
+    private StoppedContainerClaimRetention stopped() {
+        Set<String> kept = new HashSet<>(memory.gone.kept(members.self()));
+        kept.addAll(memory.holders.kept());
+        return new StoppedContainerClaimRetention(kept, facts.now());
+    }
+
+    private Map<String, List<InetAddress>> resolved() {
+        return facts.links().hops().resolved();
+    }
+}

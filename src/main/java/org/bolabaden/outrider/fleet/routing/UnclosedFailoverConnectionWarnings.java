@@ -1,0 +1,81 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
+import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
+import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+
+/** Tells of the {@code one-at-a-time} names with several copies whose connections this node cannot end when the turn passes. Pure. */
+record UnclosedFailoverConnectionWarnings(Configuration running, PassthroughRouting passed, ElectionOutcome holdings) {
+    Stream<Cause> causes(Instant now) {
+        return holdings.byPlace().entrySet().stream()
+                .filter(held -> held.getValue().copies().standsIn()
+                        && held.getValue().order().size() > 1)
+                .map(Map.Entry::getKey)
+                .sorted()
+                .flatMap(place -> why(place).map(why -> cause(place, why, now)).stream())
+                .collect(Collectors.toMap(Cause::key, cause -> cause, (first, _) -> first, TreeMap::new))
+                .values()
+                .stream();
+    }
+
+    private Optional<String> why(PortOrHostName place) {
+        return switch (place.kind()) {
+            case PORT -> Optional.empty();
+            case PASSED -> SniName.of(place).flatMap(passed::whyLasting);
+            case SITE -> Optional.of("with outrider.http, the proxy connects straight to the copy's port");
+            case ROUTE ->
+                running.registry().services().values().stream()
+                        .filter(service -> service.copies().standsIn()
+                                && PortOrHostName.of(service).equals(place))
+                        .filter(service -> !service.route().orElseThrow().variants().stream()
+                                .allMatch(variant -> canEnd(service, variant)))
+                        .findFirst()
+                        .map(_ -> "Outrider can close them only if HAProxy forwards them with the"
+                                + " PROXY protocol, which needs the template builtin:haproxy-tcp and"
+                                + " haproxy.socket in watcher.yaml,"
+                                + " and all nodes in Traefik's proxyProtocol.trustedIPs");
+        };
+    }
+
+    private boolean canEnd(Service service, RouteForwardingPlan variant) {
+        return running.settings().haproxy().socket().isPresent()
+                && variant.hopKind() != RouteForwardingPlan.HopKind.HEADERS
+                && running.registry()
+                        .forwarding()
+                        .listener()
+                        .filter(listener -> !service.hasLocal() || listener.leadsBack(variant))
+                        .isPresent();
+    }
+
+    private static Cause cause(PortOrHostName place, String why, Instant now) {
+        boolean tcp = place.kind() == PortOrHostName.Kind.PASSED;
+        return new Cause(
+                CauseKind.LASTING_SESSIONS,
+                place.host(),
+                Condition.WELL,
+                (tcp ? "connections to " : "WebSockets of ") + place.host() + " at this node can outlast a failover",
+                "",
+                why,
+                "Restart the previously active copy after a failover"
+                        + (tcp
+                                ? ", or give it a port with the label outrider.tcp."
+                                : place.isByOwnLabel() ? ", or give it a router with Traefik's labels." : "."),
+                now,
+                Cause.About.CONFIGURATION,
+                List.of());
+    }
+}

@@ -1,0 +1,201 @@
+package org.bolabaden.outrider.fleet.routing.reports;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
+import org.bolabaden.outrider.fleet.holder.ApplicationCopyId;
+import org.bolabaden.outrider.fleet.holder.ApplicationId;
+import org.bolabaden.outrider.fleet.holder.CandidateContainerStatus;
+import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
+import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
+import org.bolabaden.outrider.fleet.holder.RouteHolderRecord;
+import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
+import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
+import org.bolabaden.outrider.support.observe.PrintableText;
+
+/** A {@link RouteHolderElectionReport} as JSON. An invalid entry is left out, and the others hold. Equal reports give equal text. */
+@RegisterForReflection(ignoreNested = false)
+public record RouteHolderElectionReportJson(
+        List<HeldPlace> places,
+        List<RankJson> ranks,
+        Map<String, String> addresses,
+        List<CheckedCopy> states,
+        Optional<List<NoteJson>> notes,
+        Optional<Boolean> unsure)
+        implements JsonRecord {
+    private static final int MAX = 20_000;
+    private static final int LONGEST_TEXT = 600;
+    // A counter at the end of the range would overflow at its next change.
+    private static final long HIGHEST_COUNT = 1L << 52;
+
+    record PlaceJson(String kind, String host, String detail) {
+        static PlaceJson of(PortOrHostName place) {
+            return new PlaceJson(place.kind().word(), place.host(), place.detail());
+        }
+
+        Stream<PortOrHostName> read() {
+            return LowerCaseEnum.of(PortOrHostName.Kind.values(), kind).stream()
+                    .map(known -> new PortOrHostName(known, line(host), line(detail)));
+        }
+    }
+
+    record CopyIdJson(String node, String name, Optional<String> project) {
+        static CopyIdJson of(ApplicationCopyId id) {
+            return new CopyIdJson(
+                    id.node().value(), id.application().name(), id.application().project());
+        }
+
+        ApplicationCopyId read() {
+            return new ApplicationCopyId(
+                    new NodeName(node), new ApplicationId(line(name), project.map(RouteHolderElectionReportJson::line)));
+        }
+    }
+
+    record HeldPlace(
+            PlaceJson place,
+            long term,
+            long revision,
+            CopyIdJson holder,
+            String copies,
+            String standing,
+            List<CopyIdJson> waiting,
+            String service,
+            String container,
+            String turn,
+            long turns)
+            implements SkipIfInvalidRecord {
+        static HeldPlace of(RouteHolderRecord one) {
+            return new HeldPlace(
+                    PlaceJson.of(one.place()),
+                    one.term(),
+                    one.revision(),
+                    CopyIdJson.of(one.id()),
+                    one.copies().isSaid() ? one.copies().word() : "",
+                    one.standing().word(),
+                    one.sortedRefused().stream().map(CopyIdJson::of).toList(),
+                    one.names().service(),
+                    one.names().container(),
+                    one.turn().node().value(),
+                    one.turn().count());
+        }
+
+        Stream<RouteHolderRecord> read() {
+            boolean valid = Stream.concat(
+                                    Stream.of(holder.node(), turn),
+                                    waiting.stream().map(CopyIdJson::node))
+                            .allMatch(HostName::isValid)
+                    && Stream.of(term, revision, turns).allMatch(count -> count >= 0 && count < HIGHEST_COUNT);
+            return !valid
+                    ? Stream.empty()
+                    : place.read()
+                            .map(known -> new RouteHolderRecord(
+                                    known,
+                                    term,
+                                    revision,
+                                    holder.read(),
+                                    ReplicaMode.reported(copies),
+                                    LowerCaseEnum.of(RouteHolderRecord.Standing.values(), standing)
+                                            .orElse(RouteHolderRecord.Standing.HOLDS),
+                                    waiting.stream().map(CopyIdJson::read).collect(Collectors.toSet()),
+                                    new RouteHolderRecord.Names(line(service), line(container)),
+                                    new RouteHolderRecord.InTurn(new NodeName(turn), turns)));
+        }
+    }
+
+    record RankJson(String node, String claim, long term, Instant since, boolean ended) implements SkipIfInvalidRecord {
+        static RankJson of(HostClaimPrecedence rank) {
+            return new RankJson(
+                    rank.claim().node().value(), rank.claim().id(), rank.term(), rank.since(), rank.ended());
+        }
+
+        Stream<HostClaimPrecedence> read() {
+            return HostName.isValid(node)
+                            && term >= 0
+                            && term < HIGHEST_COUNT
+                            && Math.abs(since.getEpochSecond()) < HIGHEST_COUNT
+                    ? Stream.of(new HostClaimPrecedence(
+                            new HostClaimPrecedence.Of(new NodeName(node), claim), term, since, ended))
+                    : Stream.empty();
+        }
+    }
+
+    record NoteJson(String kind, PlaceJson place, CopyIdJson copy) implements SkipIfInvalidRecord {
+
+        static NoteJson of(CandidateContainerStatus note) {
+            return new NoteJson(note.kind().word(), PlaceJson.of(note.place()), CopyIdJson.of(note.id()));
+        }
+
+        Stream<CandidateContainerStatus> read() {
+            return LowerCaseEnum.of(CandidateContainerStatus.Kind.values(), kind).stream()
+                    .filter(_ -> HostName.isValid(copy.node()))
+                    .flatMap(known -> place.read().map(at -> new CandidateContainerStatus(known, at, copy.read())));
+        }
+    }
+
+    record CheckedCopy(PlaceJson place, String node, String state) implements SkipIfInvalidRecord {}
+
+    private static String line(String text) {
+        return PrintableText.line(text, LONGEST_TEXT);
+    }
+
+    public static RouteHolderElectionReportJson of(RouteHolderElectionReport report) {
+        Map<String, String> addresses = new TreeMap<>();
+        report.addresses().forEach((node, address) -> addresses.put(node.value(), address));
+        return new RouteHolderElectionReportJson(
+                report.holders().stream().map(HeldPlace::of).toList(),
+                report.ranks().stream().map(RankJson::of).toList(),
+                addresses,
+                report.states().entrySet().stream()
+                        .sorted(Map.Entry.comparingByKey(Comparator.comparing(ActiveCopyEligibility.Of::place)
+                                .thenComparing(ActiveCopyEligibility.Of::node)))
+                        .map(one -> new CheckedCopy(
+                                PlaceJson.of(one.getKey().place()),
+                                one.getKey().node().value(),
+                                one.getValue().word()))
+                        .toList(),
+                Optional.of(report.notes().stream().map(NoteJson::of).toList()).filter(all -> !all.isEmpty()),
+                Optional.of(true).filter(_ -> report.unsure()));
+    }
+
+    public RouteHolderElectionReport toReport() {
+        Map<NodeName, String> nodes = new HashMap<>();
+        addresses.forEach((node, address) -> {
+            if (HostName.isValid(node)) {
+                nodes.put(new NodeName(node), address);
+            }
+        });
+        Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked = new HashMap<>();
+        states.stream()
+                .limit(MAX)
+                .filter(one -> HostName.isValid(one.node()))
+                .forEach(one -> one.place()
+                        .read()
+                        .forEach(place -> checked.put(
+                                new ActiveCopyEligibility.Of(place, new NodeName(one.node())),
+                                LowerCaseEnum.of(ActiveCopyEligibility.values(), one.state())
+                                        .orElse(ActiveCopyEligibility.DOWN))));
+        return new RouteHolderElectionReport(
+                places.stream().limit(MAX).flatMap(HeldPlace::read).toList(),
+                ranks.stream().limit(MAX).flatMap(RankJson::read).toList(),
+                nodes,
+                checked,
+                notes.orElse(List.of()).stream()
+                        .limit(MAX)
+                        .flatMap(NoteJson::read)
+                        .toList(),
+                unsure.orElse(false));
+    }
+}

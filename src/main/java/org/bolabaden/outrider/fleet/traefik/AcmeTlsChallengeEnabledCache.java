@@ -1,0 +1,25 @@
+package org.bolabaden.outrider.fleet.traefik;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/** Remembers whether Traefik uses TLS-ALPN-01. Asking needs a support dump, and the answer changes only with a restart of Traefik. */
+final class AcmeTlsChallengeEnabledCache {
+    private static final Duration KEPT = Duration.ofMinutes(10);
+
+    private Optional<Boolean> answer = Optional.empty();
+    private Deadline stale = Deadline.now();
+
+    boolean ask(TraefikApi api) {
+        if (answer.isEmpty() || stale.hasPassed()) {
+            stale = Deadline.after(KEPT);
+            answer = Optional.of(api.usesTlsChallenge());
+        }
+        return answer.orElse(false);
+    }
+
+    void forget() {
+        answer = Optional.empty();
+    }
+}

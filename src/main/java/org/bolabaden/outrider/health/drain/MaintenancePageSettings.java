@@ -1,0 +1,43 @@
+package org.bolabaden.outrider.health.drain;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+
+/**
+ * The part of a drain that gives a site's visitors the maintenance page. The drain of a node or a backend has none, and neither has one
+ * that an earlier release made.
+ *
+ * @param site the service that the operator named; all drains with this site end together
+ * @param message the page's text; empty for the usual one
+ * @param host the host of the container's router; empty for a service that has no such router
+ * @param rule that router's rule, which keeps the site closed while its container is removed
+ */
+@RegisterForReflection
+public record MaintenancePageSettings(String site, Optional<String> message, String host, String rule) {
+
+    /** Closes the service as a part of that site. */
+    public static MaintenancePageSettings of(Service service, ServiceName site, Optional<String> message) {
+        return new MaintenancePageSettings(
+                site.value(),
+                message,
+                service.route()
+                        .map(DiscoveredRoute::host)
+                        .map(HostNameOrWildcard::text)
+                        .orElse(""),
+                service.route().map(DiscoveredRoute::rule).orElse(""));
+    }
+
+    /** Returns true if two hosts of one container close together. Other hosts may be other sites, as those of a shared blog are. */
+    public static boolean isOneSite(String host, String other) {
+        return host.equals(other) || host.equals("www." + other) || other.equals("www." + host);
+    }
+
+    /** Returns the name of Traefik's first router that closes the service. */
+    public static String router(ServiceName service) {
+        return ":maintenance:" + service;
+    }
+}

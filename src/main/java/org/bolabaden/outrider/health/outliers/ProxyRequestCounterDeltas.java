@@ -1,0 +1,88 @@
+package org.bolabaden.outrider.health.outliers;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.support.observe.ResponseCounts;
+
+/**
+ * Turns the readings of one proxy's counters into what has happened since the reading before. Time is an argument.
+ *
+ * <p>HAProxy does not count a hanging request before its own timeout, a minute later. So the requests that have waited
+ * through all readings of the last two seconds count as unanswered, until their answers come. A queue that moves is no such
+ * wait, so the responses of those seconds are taken off.
+ *
+ * @param <K> what the proxy counts by
+ */
+final class ProxyRequestCounterDeltas<K> {
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    private Map<K, Counter> counters = Map.of();
+    private boolean hasReading;
+
+    private record Waiting(Instant at, long requests, long answered) {}
+
+    /** Returns the growth of each counter that has any. The first reading only sets the baseline. */
+    Map<K, RequestOutcomes> next(Optional<Map<K, ResponseCounts>> reading, Instant now) {
+        Map<K, Counter> kept = new HashMap<>();
+        Map<K, RequestOutcomes> grown = new HashMap<>();
+        reading.orElse(Map.of()).forEach((key, counts) -> {
+            Counter counter = counters.get(key);
+            if (counter == null || counter.beganAnew(counts)) {
+                counter = new Counter(hasReading ? ResponseCounts.NONE : counts, now);
+            }
+            kept.put(key, counter);
+            RequestOutcomes growth = counter.next(counts, now);
+            if (!growth.equals(RequestOutcomes.NONE)) {
+                grown.put(key, growth);
+            }
+        });
+        counters = kept;
+        hasReading = reading.isPresent();
+        return grown;
+    }
+
+    private static final class Counter {
+        private final List<Waiting> waiting = new ArrayList<>();
+        private ResponseCounts last;
+        private long overdue;
+
+        Counter(ResponseCounts from, Instant now) {
+            last = from;
+            overdue = from.waiting();
+            waiting.add(new Waiting(now, overdue, from.answered()));
+        }
+
+        boolean beganAnew(ResponseCounts counts) {
+            return counts.answered() < last.answered()
+                    || counts.failed() < last.failed()
+                    || counts.abandoned() < last.abandoned();
+        }
+
+        RequestOutcomes next(ResponseCounts counts, Instant now) {
+            if (counts.waiting() == 0 && overdue == 0 && counts.equals(last)) {
+                return RequestOutcomes.NONE;
+            }
+            waiting.add(new Waiting(now, counts.waiting(), counts.answered()));
+            while (waiting.size() > 1 && !waiting.get(1).at().plus(PATIENCE).isAfter(now)) {
+                waiting.removeFirst();
+            }
+            long least = waiting.stream().mapToLong(Waiting::requests).min().orElseThrow();
+            long overdueNow = Math.max(
+                    Math.min(overdue, least),
+                    least - (counts.answered() - waiting.getFirst().answered()));
+            RequestOutcomes growth = new RequestOutcomes(
+                    counts.answered() - last.answered(),
+                    counts.failed() - last.failed(),
+                    counts.abandoned() - last.abandoned() + overdueNow - overdue,
+                    counts.times().since(last.times()));
+            last = counts;
+            overdue = overdueNow;
+            return growth;
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package org.bolabaden.outrider.health.replicas;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.checks.Check;
+
+/**
+ * Tells from the files alone which tcp services may be pools of Redis servers. Pure.
+ *
+ * <p>A check of type {@code redis} is certain. Without one there are two hints, the service's name and the port 6379.
+ * The backends are asked only if both agree; one hint is enough for a warning of {@code lint}.
+ */
+public final class LikelyRedisPoolDetector {
+    private static final int REDIS_PORT = 6379;
+    private static final Pattern NAME = Pattern.compile("(?<![a-z])(redis|valkey|keydb)(?![a-z])");
+
+    private LikelyRedisPoolDetector() {}
+
+    /** Returns a line for each pool that looks like Redis, and whose check does not say so. */
+    public static List<String> warnings(Registry registry) {
+        return registry.services().values().stream()
+                .filter(service -> isPool(service) && (hasName(service) || hasPort(service)))
+                .filter(service -> service.backends().stream()
+                        .allMatch(backend -> redisCheck(backend).isEmpty()))
+                .map(service -> "tcp." + service.name() + ": looks like Redis, but all its backends get"
+                        + " sessions, so writes fail if one is a replica; expected 'primary: "
+                        + nameOf(service.backends().getFirst(), service) + "' with your primary's name, or"
+                        + " a 'sentinel:' section; if the servers are independent, set 'check: {type: redis}'")
+                .toList();
+    }
+
+    /** Returns the backends of a pool that may be asked for their role, each with the check that asks; none of any other service. */
+    static List<Backend> askable(Service service) {
+        if (!isPool(service)) {
+            return List.of();
+        }
+        boolean evident = hasName(service) && hasPort(service);
+        return serving(service)
+                .flatMap(backend -> redisCheck(backend)
+                        .map(own -> asking(own.common(), own))
+                        .or(() -> evident ? Optional.of(asking(backend.check())) : Optional.empty())
+                        .map(backend::with)
+                        .stream())
+                .toList();
+    }
+
+    private static Check asking(Check.Common common, Check.Redis own) {
+        return new Check.Redis(common, Optional.of(Check.Redis.Role.PRIMARY), Optional.empty(), own.login(), own.tls());
+    }
+
+    private static Check asking(Check other) {
+        return new Check.Redis(
+                new Check.Common(other.schedule()),
+                Optional.of(Check.Redis.Role.PRIMARY),
+                Optional.empty(),
+                Optional.empty(),
+                other.common().elsewhere() ? Optional.empty() : other.tls());
+    }
+
+    /** Returns the value of {@code primary:} that names the backend. */
+    static String nameOf(Backend backend, Service service) {
+        String host = backend.id().endpoint().host();
+        boolean alone = service.backends().stream()
+                        .filter(other -> other.id().endpoint().host().equals(host))
+                        .count()
+                == 1;
+        return alone ? host : backend.id().endpoint().toString();
+    }
+
+    /** A check that demands a role keeps the backends of the other role out. */
+    private static boolean isPool(Service service) {
+        return service.section() == ServicesYamlSection.TCP
+                && service.primary().isEmpty()
+                && service.readsOf().isEmpty()
+                && serving(service).count() > 1
+                && serving(service)
+                        .allMatch(backend ->
+                                redisCheck(backend).flatMap(Check.Redis::role).isEmpty());
+    }
+
+    private static Stream<Backend> serving(Service service) {
+        return service.backends().stream().filter(backend -> backend.weight().value() > 0);
+    }
+
+    private static Optional<Check.Redis> redisCheck(Backend backend) {
+        return (backend.check() instanceof Check.Several several
+                        ? several.parts().stream()
+                        : Stream.of(backend.check()))
+                .flatMap(check -> check instanceof Check.Redis redis ? Stream.of(redis) : Stream.empty())
+                .findFirst();
+    }
+
+    private static boolean hasName(Service service) {
+        return NAME.matcher(service.name().value().toLowerCase(Locale.ROOT)).find();
+    }
+
+    private static boolean hasPort(Service service) {
+        return service.port().orElse(0) == REDIS_PORT
+                || service.backends().stream()
+                        .allMatch(backend -> backend.address().port() == REDIS_PORT);
+    }
+}

@@ -1,0 +1,25 @@
+package org.bolabaden.outrider.health.weights;
+
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.support.observe.ResponseTimes;
+
+/**
+ * A server that may get visitors, and what they got from it since the controller's last step.
+ *
+ * @param weight as the operator has configured it
+ * @param preferred true for a local server that gets all visitors while it keeps up
+ * @param busy true if its checks time out although it is alive
+ * @param suspicion why it is on trial for requests that fail or hang
+ * @param waiting the requests that wait for its response now; 0 if the proxy does not tell
+ */
+public record ServerTrafficSample(
+        BackendId id,
+        int weight,
+        boolean preferred,
+        boolean busy,
+        Optional<String> suspicion,
+        long answered,
+        long failed,
+        ResponseTimes times,
+        long waiting) {}

@@ -1,0 +1,206 @@
+package org.bolabaden.outrider.health.weights;
+
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.values.Percent;
+
+/** One server's results and its share, as the {@link WeightController} describes them. All times are seconds. */
+final class ServerWeightState {
+    private static final double NEEDED_AFTER = 4;
+    // So many waiting requests beyond twice the usual number are a backlog, which leaves a server this share.
+    private static final double BACKLOG = 3;
+    private static final int BACKLOG_PERCENT = 25;
+    private static final double WITH_A_BACKLOG = 0.4;
+    // Slowness that is over within this time and this many requests was a passing queue.
+    private static final double PASSING = 12;
+    private static final double PASSING_REQUESTS = 50;
+    // The change of the share for each second of advantage. It damps the share where the proxy tells of no queues.
+    private static final double DAMPING = 0.1;
+    // Beside one other server, a suspect gets a twelfth of the requests.
+    private static final double TRIAL_SHARE = 0.09;
+    private static final double TRIAL_FAILURES = 0.25;
+    // Each change is a new plan, so a smaller one than this factor is not passed on.
+    private static final double MIN_CHANGE = 1.2;
+    // The figures in the reason are at most this old.
+    private static final double RETOLD = 10;
+
+    private final ServerLatencyTracker times = new ServerLatencyTracker();
+    private final ServerErrorRateTracker errors = new ServerErrorRateTracker();
+    private final ServerQueueEstimator queue = new ServerQueueEstimator();
+    private double loweredFor;
+    private double toldFor;
+    private boolean slow;
+    private boolean failing;
+    private WeightFeedbackLoop loop = new WeightFeedbackLoop();
+    private Optional<ReducedWeight> lowered = Optional.empty();
+
+    ServerLatencyTracker times() {
+        return times;
+    }
+
+    ServerErrorRateTracker errors() {
+        return errors;
+    }
+
+    ServerQueueEstimator queue() {
+        return queue;
+    }
+
+    /** Returns true if the server has been lowered for a while, and the others have no room for all its visitors. */
+    boolean isNeeded() {
+        return loweredFor > NEEDED_AFTER && loop.level() > 0.2;
+    }
+
+    boolean isWhole() {
+        return loop.isWhole();
+    }
+
+    double share() {
+        return loop.share();
+    }
+
+    Optional<ReducedWeight> lowered() {
+        return lowered;
+    }
+
+    /**
+     * What holds for all servers of the pool in one step.
+     *
+     * @param trickle the share that still brings enough requests to learn from
+     * @param caution by how many times more evidence than usual a server counts as slow
+     * @param fullRate the requests a second at a server with its whole share
+     * @param shedding whether any server sheds load
+     */
+    record Step(
+            WeightController.Rules rules,
+            double trickle,
+            double fullRate,
+            double caution,
+            boolean shedding,
+            double elapsed,
+            double delay) {}
+
+    /**
+     * Moves the share towards what the server deserves.
+     *
+     * @return true if the server had been taken for slow, and that has passed within seconds
+     */
+    boolean steer(PoolRequestTotals peers, Optional<String> suspicion, Step step) {
+        slow = step.rules().slowFloor().isPresent()
+                && times.isKnown()
+                && peers.hasTime()
+                && (times.provesSlowerThan(peers, caution(peers, step)) || slow);
+        failing =
+                step.rules().errors() && peers.requests() >= 1 && (errors.provesWorseThan(peers.failing()) || failing);
+        if (loop.isWhole() && !(peers.hasWholeShare() && (slow || failing || suspicion.isPresent()))) {
+            Optional<ReducedWeight> relieved = forBacklog(peers, step);
+            restore();
+            lowered = relieved;
+            return false;
+        }
+        double failures =
+                Math.max(suspicion.isPresent() ? TRIAL_FAILURES : 0, failing ? errors.rate() - 2 * peers.failing() : 0);
+        LatencyAndErrorCost cost = LatencyAndErrorCost.of(slow ? times.mean() : peers.time(), failures, peers);
+        move(cost, suspicion.isPresent(), step);
+        if (isWhole()) {
+            boolean passing = slow && lowered.isPresent() && loweredFor < PASSING + PASSING_REQUESTS / step.fullRate();
+            restore();
+            return passing;
+        }
+        toldFor += step.elapsed();
+        if (hasMoved() || (lowered.isPresent() && toldFor >= RETOLD)) {
+            lowered = Optional.of(
+                    new ReducedWeight(new Percent(Math.clamp(Math.round(100 * share()), 1, 99)), why(cost, suspicion)));
+            toldFor = 0;
+        }
+        return false;
+    }
+
+    /** A server that carries another's load has less room for a pause. So it sheds a backlog without evidence, until that is gone. */
+    private Optional<ReducedWeight> forBacklog(PoolRequestTotals peers, Step step) {
+        double backlog = queue.beyond(2 * step.fullRate() * peers.unloaded()) - 2 * Math.max(0, peers.queue());
+        boolean comparable = step.shedding() && times.isKnown() && peers.hasTime();
+        return step.rules()
+                .slowFloor()
+                .filter(_ -> comparable && backlog > (lowered.isPresent() ? BACKLOG / 2 : BACKLOG))
+                .map(floor -> new ReducedWeight(
+                        new Percent(Math.clamp(floor.points(), BACKLOG_PERCENT, 99)),
+                        "it has more pending requests than the other servers"));
+    }
+
+    /** A backlog that the peers do not have is a second witness of slowness, except where very unequal requests make queues come and go. */
+    private double caution(PoolRequestTotals peers, Step step) {
+        boolean backlog = queue.beyond(2 * step.fullRate() * peers.time()) >= 2;
+        return backlog && peers.scatter() < 1.2 && step.caution() < 1.5 ? WITH_A_BACKLOG : step.caution();
+    }
+
+    private void move(LatencyAndErrorCost cost, boolean atOnce, Step step) {
+        WeightFeedbackLoop.Pull pull = new WeightFeedbackLoop.Pull(
+                cost.deserved(),
+                least(cost.isMostlyFailures(), step),
+                relief(cost, step) + DAMPING * cost.advantage(),
+                Math.max(1, 2 * (step.delay() + cost.peers().time())));
+        if (atOnce) {
+            loop.cut(pull);
+        }
+        loop.follow(pull, step.elapsed());
+        loweredFor += step.elapsed();
+    }
+
+    /**
+     * Returns the change of the share that evens out its queue and its peers' within two steps. Its own queue counts only up to what
+     * arrives in 0.4 s, so that a hopeless server does not drown the others.
+     */
+    private double relief(LatencyAndErrorCost cost, Step step) {
+        PoolRequestTotals peers = cost.peers();
+        double expected = step.fullRate() * Math.min(peers.unloaded(), loop.level() * cost.time());
+        double own = Math.min(queue.beyond(expected), Math.max(4, 0.4 * step.fullRate()));
+        // The number of open requests varies by its square root even without a queue. That must not stir a trickle.
+        double chance = 0.7 * Math.sqrt(step.fullRate() * peers.unloaded()) * Math.max(0, 1 - 4 * loop.level());
+        return (peers.queue() - Math.clamp(peers.queue(), 0, chance) - own)
+                / Math.max(6, step.fullRate() * (2 * step.delay() + peers.unloaded() / 2));
+    }
+
+    private String why(LatencyAndErrorCost cost, Optional<String> suspicion) {
+        if (cost.isMostlyFailures()) {
+            return suspicion
+                    .map(evidence -> "on trial with a reduced weight," + " and may be ejected as an outlier, because "
+                            + evidence)
+                    .orElseGet(() -> failuresBeside(cost.peers()));
+        }
+        return slow && cost.deserved() < 1
+                ? "slow: " + millis(times.mean()) + ", the others "
+                        + millis(cost.peers().time())
+                : ReducedWeight.RETURNING;
+    }
+
+    private double least(boolean byFailures, Step step) {
+        return byFailures || !slow
+                ? Math.min(step.trickle(), TRIAL_SHARE)
+                : Math.max(
+                        step.trickle(), step.rules().slowFloor().orElseThrow().points() / 100.0);
+    }
+
+    /** Gives the server its whole weight. */
+    void restore() {
+        loop = new WeightFeedbackLoop();
+        slow = false;
+        loweredFor = 0;
+        failing = false;
+        lowered = Optional.empty();
+    }
+
+    private boolean hasMoved() {
+        double share = share();
+        double told = lowered.map(last -> last.percent().points() / 100.0).orElse(1.0);
+        return Math.max(share / told, told / share) >= MIN_CHANGE && Math.abs(share - told) >= 0.015;
+    }
+
+    private String failuresBeside(PoolRequestTotals peers) {
+        return Math.max(1, Math.round(100 * errors.rate())) + "% of its requests fail, while the others fail "
+                + Math.round(100 * peers.failing()) + "%";
+    }
+
+    static String millis(double seconds) {
+        return Math.round(1e3 * seconds) + " ms";
+    }
+}

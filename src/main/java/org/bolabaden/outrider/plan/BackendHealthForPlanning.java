@@ -1,0 +1,24 @@
+package org.bolabaden.outrider.plan;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+
+/**
+ * What is known of one backend when a plan is made.
+ *
+ * @param verdict whether it may serve
+ * @param recovered when it came back after being down; empty if it did not
+ * @param answer the HTTP status of its last check; 0 if there was none
+ */
+public record BackendHealthForPlanning(BackendVerdict verdict, Optional<Instant> recovered, int answer) {
+    public static BackendHealthForPlanning of(BackendHealth health) {
+        return new BackendHealthForPlanning(health.verdict(), health.recovered(), health.answer());
+    }
+
+    /** Returns the snapshot of a backend of which only the verdict is known. */
+    public static BackendHealthForPlanning of(BackendVerdict verdict) {
+        return new BackendHealthForPlanning(verdict, Optional.empty(), 0);
+    }
+}

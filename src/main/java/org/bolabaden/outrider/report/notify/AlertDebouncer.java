@@ -1,0 +1,96 @@
+package org.bolabaden.outrider.report.notify;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.Condition;
+
+/** Keeps each alarm from a receiver until it has lasted, and likewise its end. Not thread-safe. */
+final class AlertDebouncer {
+    // A new process needs this long to find a lasting fault again, such as a peer that does not answer.
+    private static final Duration SETTLING = Duration.ofSeconds(30);
+
+    private final Map<FaultKey, AlertInstance> inherited = new LinkedHashMap<>();
+    private Instant settled = Instant.MIN;
+    private final Map<FaultKey, DebouncedAlert> seen = new LinkedHashMap<>();
+    private final Map<FaultKey, Instant> endedAt = new HashMap<>();
+
+    /** Records the alarms that are wanted, and returns those whose cause has lasted long enough. */
+    List<DebouncedAlert> lasting(FiringAlerts alarms, Predicate<AlertInstance> wanted, AlertDelay delay, Instant now) {
+        seen.values().removeIf(one -> one.isOver(delay, now));
+        seen.replaceAll((_, one) -> one.away(now));
+        alarms.raised().values().stream()
+                .filter(wanted)
+                .forEach(alarm -> seen.put(
+                        alarm.key(),
+                        seen.getOrDefault(alarm.key(), DebouncedAlert.begin(alarm, delay, now))
+                                .present(alarm, alarms.isCrash(alarm), now)));
+        seen.values().removeIf(one -> one.isOver(delay, now));
+        // What falls a moment later by the same cause belongs into the same message.
+        Set<String> causes = present()
+                .filter(one -> !one.ready(alarms, delay).isAfter(now))
+                .map(one -> one.alarm().root())
+                .collect(Collectors.toSet());
+        return present().filter(one -> causes.contains(one.alarm().root())).toList();
+    }
+
+    private Stream<DebouncedAlert> present() {
+        return seen.values().stream().filter(one -> one.awaySince().isEmpty());
+    }
+
+    /** Takes the ends that the verdict shows now, and returns those that have held, each with the time at which it began. */
+    Map<FaultKey, FaultNotificationState.End> lastingEnds(
+            Map<FaultKey, FaultNotificationState.End> ends, AlertDelay delay, Instant now) {
+        endedAt.keySet().retainAll(ends.keySet());
+        endedAt.values().removeIf(now::isBefore);
+        Map<FaultKey, FaultNotificationState.End> held = new HashMap<>();
+        ends.forEach((key, end) -> {
+            Instant at = endedAt.computeIfAbsent(key, _ -> now);
+            if (!now.isBefore(at.plus(delay.untilRecovery()))) {
+                held.put(key, new FaultNotificationState.End(at, end.reason(), end.forgotten()));
+            }
+        });
+        return held;
+    }
+
+    /** Takes the causes that the previous process left open. */
+    void inherit(List<Cause> open, Instant now) {
+        inherited.putAll(
+                new FiringAlerts(new Verdict(Condition.UNKNOWN, "", open, Map.of(), Map.of()), _ -> false).raised());
+        settled = now.plus(SETTLING);
+    }
+
+    /** Returns each alarm of the previous process that this one has not found again, once. */
+    List<AlertInstance> notFoundAgain(Predicate<FaultKey> told, Instant now) {
+        inherited.keySet().removeIf(told);
+        List<AlertInstance> gone = now.isBefore(settled)
+                ? List.of()
+                : inherited.values().stream()
+                        .filter(alarm -> !seen.containsKey(alarm.key()))
+                        .toList();
+        gone.forEach(alarm -> inherited.remove(alarm.key()));
+        return gone;
+    }
+
+    /** Returns when an alarm's wait ends next. */
+    Optional<Instant> nextReady(FiringAlerts alarms, AlertDelay delay, Instant now) {
+        return Stream.of(
+                        present().map(one -> one.ready(alarms, delay)),
+                        endedAt.values().stream().map(at -> at.plus(delay.untilRecovery())),
+                        Stream.of(settled))
+                .flatMap(Function.identity())
+                .filter(now::isBefore)
+                .min(Instant::compareTo);
+    }
+}

@@ -1,0 +1,55 @@
+package org.bolabaden.outrider.report.notify;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
+import org.bolabaden.outrider.support.cause.CauseKind;
+
+/**
+ * One problem on its way to a receiver. It stays the same problem through a short recovery. Immutable and pure.
+ *
+ * @param firstCrash when its container was first seen to have crashed
+ * @param awaySince empty while the verdict has it
+ */
+record DebouncedAlert(AlertInstance alarm, Instant since, Optional<Instant> firstCrash, Optional<Instant> awaySince) {
+    static DebouncedAlert begin(AlertInstance alarm, AlertDelay delay, Instant now) {
+        boolean probed = delay.isSet() && alarm.cause().kind() == CauseKind.VISIT;
+        return new DebouncedAlert(
+                alarm,
+                probed ? now.minus(RouteHealthObservation.CONFIRMATION) : now,
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    DebouncedAlert present(AlertInstance latest, boolean crashed, Instant now) {
+        return new DebouncedAlert(
+                latest, since, firstCrash.or(() -> Optional.of(now).filter(_ -> crashed)), Optional.empty());
+    }
+
+    DebouncedAlert away(Instant now) {
+        return new DebouncedAlert(alarm, since, firstCrash, Optional.of(awaySince.orElse(now)));
+    }
+
+    /** Returns true if the problem has stayed away, or the clock was put back. */
+    boolean isOver(AlertDelay delay, Instant now) {
+        return since.isAfter(now)
+                || awaySince
+                        .filter(away -> !now.isBefore(away.plus(delay.untilReset())))
+                        .isPresent();
+    }
+
+    /** Returns when it has lasted long enough. */
+    Instant ready(FiringAlerts alarms, AlertDelay delay) {
+        if (!delay.isSet()) {
+            return since.plus(alarms.patience(alarm));
+        }
+        Instant usual = since.plus(Collections.max(List.of(delay.untilAlert(), alarm.patience())));
+        return firstCrash
+                .filter(_ -> alarms.isCrash(alarm))
+                .map(crash -> crash.plus(AlertDelay.AFTER_CRASH))
+                .filter(usual::isAfter)
+                .orElse(usual);
+    }
+}

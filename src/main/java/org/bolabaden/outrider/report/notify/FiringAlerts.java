@@ -1,0 +1,183 @@
+package org.bolabaden.outrider.report.notify;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.report.verdict.RedeployAlertSuppression;
+import org.bolabaden.outrider.report.verdict.StartupAndMaintenanceDiagnostics;
+import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.observe.AlertType;
+
+/**
+ * The verdict as receivers get it: one {@link AlertInstance} for each service that is down, each node that is down, and each other cause. An
+ * outage belongs to its service or node, so it stays one problem while its cause changes. Immutable and pure.
+ */
+public final class FiringAlerts {
+    private final Verdict verdict;
+    private final Predicate<String> muted;
+    private final Set<String> crashed;
+    private final Map<FaultKey, AlertInstance> raised = new LinkedHashMap<>();
+    private final Set<String> downServices = new HashSet<>();
+    private final Set<String> downNodes = new HashSet<>();
+    private final Set<String> causes = new HashSet<>();
+
+    // Otherwise an unknown service passes its checks, and only its proxy cannot be read.
+    private final boolean blind;
+
+    FiringAlerts(Verdict verdict, Predicate<String> muted) {
+        this(verdict, muted, Set.of());
+    }
+
+    /**
+     * Finds the alarms of a verdict.
+     *
+     * @param muted tells whether a drain, a maintenance window or a dependency mutes a service
+     * @param crashed the services of which a container has crashed, and does not run now
+     */
+    public FiringAlerts(Verdict verdict, Predicate<String> muted, Set<String> crashed) {
+        this.verdict = verdict;
+        this.muted = muted;
+        this.crashed = crashed;
+        this.blind = verdict.causes().stream()
+                .anyMatch(cause -> cause.kind() == CauseKind.ISOLATION
+                        || (StartupAndMaintenanceDiagnostics.includes(cause)
+                                && cause.condition() == Condition.UNKNOWN));
+        List<Cause> bad = verdict.causes().stream()
+                .filter(cause -> cause.condition().isBad())
+                .toList();
+        for (Cause cause : bad) {
+            causes.add(cause.key());
+            cause.down().forEach(service -> raiseSite(service, cause));
+            if (cause.kind() == CauseKind.CRASH_LOOP) {
+                raiseSite(cause.subject(), cause);
+            }
+        }
+        verdict.services().forEach((service, condition) -> {
+            if (condition == Condition.DOWN && !downServices.contains(service)) {
+                raiseSite(service, unexplained(service));
+            }
+        });
+        // A dead proxy is why the backends behind it fail, so it gives its node's alarm the words.
+        bad.stream()
+                .sorted(Comparator.comparing(cause -> cause.kind() != CauseKind.PROXY))
+                .forEach(this::raiseOwn);
+        raised.values().removeIf(alarm -> alarm.service().filter(muted).isPresent());
+    }
+
+    private static Cause unexplained(String service) {
+        return Cause.ofOutage(
+                CauseKind.SERVICE,
+                service,
+                service + " is down",
+                "",
+                "'outrider explain " + service + "' says more.",
+                Instant.EPOCH,
+                List.of(service));
+    }
+
+    private void raiseSite(String service, Cause cause) {
+        downServices.add(service);
+        raise(new AlertInstance(AlertType.SITE_DOWN, service, cause));
+    }
+
+    /** Raises the cause's own alarm, unless it concerns one service whose outage is reported. */
+    private void raiseOwn(Cause cause) {
+        Optional<String> node = AlertInstance.downNode(cause);
+        if (node.isPresent()) {
+            downNodes.add(node.get());
+            raise(new AlertInstance(AlertType.NODE_DOWN, node.get(), cause));
+        } else if (cause.about().service().filter(downServices::contains).isEmpty()) {
+            raise(new AlertInstance(AlertType.FAULT, cause.key(), cause));
+        }
+    }
+
+    private void raise(AlertInstance alarm) {
+        raised.putIfAbsent(alarm.key(), alarm);
+    }
+
+    /** Returns the alarms for a receiver with a delay, to which a site that is updating is down like any other. */
+    FiringAlerts withUpdates() {
+        return new FiringAlerts(
+                verdict.with(cause -> cause.kind() == CauseKind.UPDATING
+                        ? cause.as(Condition.DOWN, List.of(cause.subject()))
+                        : cause),
+                muted,
+                crashed);
+    }
+
+    boolean isCrash(AlertInstance alarm) {
+        CauseKind kind = alarm.cause().kind();
+        return (kind == CauseKind.GONE || kind == CauseKind.CRASHED)
+                && crashed.contains(alarm.cause().subject());
+    }
+
+    boolean isDrained(String node) {
+        return verdict.nodes().get(node) == Condition.PLANNED;
+    }
+
+    boolean isPlanned(String service) {
+        return verdict.services().get(service) == Condition.PLANNED;
+    }
+
+    RedeployAlertSuppression grace() {
+        return verdict.grace();
+    }
+
+    /** Returns how long the verdict must have had the alarm before a receiver without a delay is told. */
+    Duration patience(AlertInstance alarm) {
+        return grace().covers(alarm.cause()) ? RedeployAlertSuppression.LONGEST : alarm.patience();
+    }
+
+    Map<FaultKey, AlertInstance> raised() {
+        return Collections.unmodifiableMap(raised);
+    }
+
+    /** Returns how an alarm that is no longer raised has ended. It is empty if something worse hides it, or if this node cannot tell. */
+    Optional<FaultNotificationState.End> endOf(AlertInstance alarm, Instant now) {
+        Optional<String> node = alarm.type() == AlertType.SITE_DOWN
+                ? Optional.empty()
+                : alarm.cause().about().node();
+        if (alarm.service().filter(downServices::contains).isPresent()
+                || node.filter(downNodes::contains).isPresent()) {
+            return Optional.empty();
+        }
+        Optional<FaultNotificationState.End> recovered =
+                Optional.of(new FaultNotificationState.End(now, Optional.of(""), false));
+        if (!alarm.isOutage()) {
+            return causes.contains(alarm.subject()) ? Optional.empty() : recovered;
+        }
+        Condition condition =
+                (alarm.type() == AlertType.SITE_DOWN ? verdict.services() : verdict.nodes()).get(alarm.subject());
+        if (condition == null) {
+            return Optional.of(new FaultNotificationState.End(now, Optional.of(""), true));
+        }
+        if (lacksEvidence(alarm)) {
+            return Optional.empty();
+        }
+        return switch (condition) {
+            case UNKNOWN -> blind ? Optional.empty() : recovered;
+            case PLANNED ->
+                Optional.of(
+                        new FaultNotificationState.End(now, Optional.of("it is down for planned maintenance"), true));
+            case WELL, TROUBLE, DOWN -> recovered;
+        };
+    }
+
+    /** The checks passed while the site's requests failed, so they do not show the end of that outage. */
+    private boolean lacksEvidence(AlertInstance outage) {
+        return verdict.pending().contains(outage.subject())
+                || (outage.cause().kind() == CauseKind.VISIT
+                        && verdict.unverified().contains(outage.subject()));
+    }
+}

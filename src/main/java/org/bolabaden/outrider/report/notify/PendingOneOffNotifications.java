@@ -1,0 +1,101 @@
+package org.bolabaden.outrider.report.notify;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.support.observe.Event;
+
+/** What a receiver is yet to learn of things that are over: one-off events, and faults that ended before they were told. Not thread-safe. */
+final class PendingOneOffNotifications {
+    private static final int BRIEF_TIMES_TO_TELL = 3;
+    private static final Duration BRIEF_KEPT = Duration.ofHours(1);
+    // Events beyond this limit are only counted.
+    private static final int MAX = 200;
+
+    private final Map<FaultKey, Counted> news = new LinkedHashMap<>();
+    private final Map<FaultKey, Counted> briefs = new LinkedHashMap<>();
+    private long missed;
+
+    /**
+     * An event or brief fault with the number of times that it occurred.
+     *
+     * @param notice the last occurrence
+     */
+    private record Counted(FaultNotificationState notice, int times) {
+        static Counted again(Counted before, Counted one) {
+            return new Counted(one.notice(), before.times() + 1);
+        }
+
+        boolean isForgotten(Instant now) {
+            return times < BRIEF_TIMES_TO_TELL && !notice.since().isAfter(now.minus(BRIEF_KEPT));
+        }
+
+        MessageLine item(MessageLine.Kind kind) {
+            return notice.item(kind, times);
+        }
+    }
+
+    void addNews(Event event, Instant at) {
+        FaultKey subject = FaultKey.of(event);
+        if (news.containsKey(subject) || news.size() < MAX) {
+            news.merge(subject, new Counted(FaultNotificationState.open(event, at), 1), Counted::again);
+        } else {
+            missed++;
+        }
+    }
+
+    void addBrief(FaultKey subject, FaultNotificationState over, Instant at) {
+        briefs.values().removeIf(brief -> brief.isForgotten(at));
+        if (briefs.containsKey(subject) || briefs.size() < MAX) {
+            briefs.merge(subject, new Counted(over, 1), Counted::again);
+        }
+    }
+
+    void miss(long events) {
+        missed += events;
+    }
+
+    long missed() {
+        return missed;
+    }
+
+    void drop(BiPredicate<FaultKey, FaultNotificationState> needless) {
+        List.of(news, briefs)
+                .forEach(all -> all.entrySet()
+                        .removeIf(one ->
+                                needless.test(one.getKey(), one.getValue().notice())));
+    }
+
+    void dropBriefs(Predicate<FaultKey> needless) {
+        briefs.keySet().removeIf(needless);
+    }
+
+    boolean areWorthAMessage() {
+        return missed > 0
+                || !news.isEmpty()
+                || briefs.values().stream().anyMatch(brief -> brief.times() >= BRIEF_TIMES_TO_TELL);
+    }
+
+    List<MessageLine> items(Instant now) {
+        return Stream.concat(
+                        news.values().stream().map(counted -> counted.item(MessageLine.Kind.NEWS)),
+                        briefs.values().stream()
+                                .filter(brief -> !brief.isForgotten(now))
+                                .map(brief -> brief.item(MessageLine.Kind.BRIEF)))
+                .toList();
+    }
+
+    /** Hands each to the consumer, and forgets them all. */
+    void told(BiConsumer<FaultKey, FaultNotificationState> sent) {
+        List.of(news, briefs).forEach(all -> all.forEach((subject, one) -> sent.accept(subject, one.notice())));
+        news.clear();
+        briefs.clear();
+        missed = 0;
+    }
+}

@@ -1,0 +1,97 @@
+package org.bolabaden.outrider.report.notify;
+
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Selection;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.observe.Event;
+
+/**
+ * Which events one receiver is sent, and how often.
+ *
+ * @param receiver the receiver's name, so that it is not notified of its own failures
+ * @param readByPeople whether it gets one message for an incident from the whole fleet, and not each node's own view
+ */
+public record ReceiverEventFilter(
+        String receiver, Selection selection, NotificationReceiver.Pace pace, boolean readByPeople) {
+    // The verdict has a cause for each of these. Coming at times of their own, they would make more messages of one
+    // incident.
+    private static final Set<String> IN_THE_VERDICT = Set.of(
+            "backend_down",
+            "backend_held",
+            "backend_released",
+            "backend_ejected",
+            "site_failing",
+            "front_door_failed",
+            "route_lost",
+            "panic",
+            "isolated",
+            "haproxy_down",
+            "traefik_down",
+            "traefik_slow",
+            "traefik_api_failed",
+            "traefik_metrics_failed",
+            "docker_failed",
+            "peer_down",
+            "hop_lost",
+            "notification_failed");
+
+    /** The rules of a receiver. */
+    public static ReceiverEventFilter of(NotificationReceiver receiver) {
+        return new ReceiverEventFilter(
+                receiver.name(),
+                receiver.selection(),
+                receiver.pace(),
+                receiver.target().isReadByPeople());
+    }
+
+    /** Returns true if the receiver is spared the symptoms of a cause. One that selects by names might not get the cause. */
+    boolean skipsSymptoms() {
+        return readByPeople
+                && selection.events().isEmpty()
+                && selection.services().isEmpty();
+    }
+
+    AlertDelay delay() {
+        return new AlertDelay(pace.alertAfter());
+    }
+
+    boolean isOwnFailure(AlertInstance alarm) {
+        return alarm.cause().kind() == CauseKind.RECEIVER
+                && alarm.cause().subject().equals(receiver);
+    }
+
+    /**
+     * Returns whether the event could matter to the receiver. It is cheap enough for the thread that emits the event.
+     */
+    public boolean concerns(Event event) {
+        if (concernsThisReceiver(event)) {
+            return false;
+        }
+        return switch (FaultKey.role(event)) {
+            case CLOSES, CLOSES_WITH_NEWS, FORGETS -> true;
+            case OPENS, NEWS -> isTold(event) || EventDebouncer.endsACopy(event);
+        };
+    }
+
+    /** Returns whether the event is severe enough, selected by the receiver, and not muted. */
+    boolean isTold(Event event) {
+        return !event.isMuted()
+                && !(skipsSymptoms() && IN_THE_VERDICT.contains(event.name()))
+                && event.level().compareTo(selection.minLevel()) >= 0
+                && (selection.events().isEmpty() || selection.events().contains(event.name()))
+                && (selection.services().isEmpty()
+                        || event.service()
+                                .filter(name -> selection.services().stream()
+                                        .map(ServiceName::value)
+                                        .anyMatch(name::equals))
+                                .isPresent());
+    }
+
+    private boolean concernsThisReceiver(Event event) {
+        FaultKey subject = FaultKey.of(event);
+        return subject.isOf(NotifiableFaultKind.RECEIVER)
+                && subject.backend().filter(receiver::equals).isPresent();
+    }
+}

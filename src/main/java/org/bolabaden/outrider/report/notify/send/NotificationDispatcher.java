@@ -1,0 +1,171 @@
+package org.bolabaden.outrider.report.notify.send;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
+import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.report.notify.FiringAlerts;
+import org.bolabaden.outrider.report.notify.NotificationTracker;
+import org.bolabaden.outrider.report.verdict.LatestVerdict;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventLog;
+import org.bolabaden.outrider.support.observe.RecordedEvent;
+
+/** The stage that notifies all receivers. It follows the verdict, the event log, and the settings as they change. */
+public final class NotificationDispatcher implements Stage, DiagnosticsProvider {
+    private final String node;
+    private final MessageSender sender;
+    private final InstantSource clock;
+    private final EventLog events;
+    private final DeliveryCounts counts;
+    private final LatestVerdict verdict;
+    private final Supplier<Plan> plan;
+    private final Runnable unfollow;
+    private volatile PeerDeliverySync link = PeerDeliverySync.NONE;
+    private volatile Map<String, ReceiverWorker> receiverWorkers = Map.of();
+
+    /** Subscribes to the verdict and the event log. No receiver is notified before {@link #follow} is called. */
+    public NotificationDispatcher(
+            String node,
+            MessageSender sender,
+            InstantSource clock,
+            EventLog events,
+            DeliveryCounts counts,
+            LatestVerdict verdict,
+            Supplier<Plan> plan) {
+        this.node = node;
+        this.sender = sender;
+        this.clock = clock;
+        this.events = events;
+        this.counts = counts;
+        this.verdict = verdict;
+        this.plan = plan;
+        this.unfollow = events.witness(this::heard);
+        verdict.follow(_ -> receiverWorkers.values().forEach(ReceiverWorker::verdictChanged));
+    }
+
+    private Optional<FiringAlerts> alarms() {
+        Set<String> muted = plan.get().services().values().stream()
+                .filter(service -> service.allMuted().isPresent())
+                .map(service -> service.service().name().value())
+                .collect(Collectors.toSet());
+        return verdict.get()
+                .map(overview -> new FiringAlerts(
+                        overview,
+                        muted::contains,
+                        PlannedRouting.of(plan.get()).gone().crashed()));
+    }
+
+    /** Takes the way to the peers, whose stage is made after this one. */
+    public void shareWith(PeerDeliverySync peers) {
+        link = peers;
+    }
+
+    /** Returns what the peers are told about the receivers. */
+    public List<AlertDeliveryReport> reports() {
+        return receiverWorkers.values().stream()
+                .flatMap(worker -> worker.report().stream())
+                .toList();
+    }
+
+    @Override
+    public List<Cause> causes(Instant now) {
+        return receiverWorkers.values().stream()
+                .flatMap(worker -> worker.cause().stream())
+                .toList();
+    }
+
+    /** Takes the causes that the previous process left open, so that the receivers learn of their end. */
+    public void resume(List<Cause> open) {
+        receiverWorkers.values().forEach(worker -> worker.resume(open));
+    }
+
+    /** Passes the receivers an event that is not for the log. */
+    public void tell(Event event) {
+        heard(new RecordedEvent(0, clock.instant(), event));
+    }
+
+    private void heard(RecordedEvent event) {
+        receiverWorkers.values().forEach(worker -> worker.heard(event));
+    }
+
+    @Override
+    public void configure(Configuration running) {
+        follow(running.settings().receivers());
+        dropUnlisted(running.settings(), running.registry());
+    }
+
+    /** Sets the receivers that are notified from now on. */
+    public synchronized void follow(List<NotificationReceiver> receivers) {
+        Map<String, ReceiverWorker> next = new LinkedHashMap<>();
+        receivers.forEach(receiver -> next.put(receiver.name(), workerFor(receiver)));
+        Map<String, ReceiverWorker> before = receiverWorkers;
+        receiverWorkers = next;
+        before.forEach((name, worker) -> {
+            if (!next.containsKey(name)) {
+                worker.close();
+                counts.end(name);
+            }
+        });
+    }
+
+    private ReceiverWorker workerFor(NotificationReceiver receiver) {
+        ReceiverWorker known = receiverWorkers.get(receiver.name());
+        if (known == null) {
+            counts.begin(receiver.name());
+            return new ReceiverWorker(receiver, node, sender, clock, events, counts, this::alarms, () -> link);
+        }
+        if (!known.receiver().equals(receiver)) {
+            known.change(receiver);
+        }
+        return known;
+    }
+
+    /** Ends the open problems of everything that the new settings and registry no longer list. */
+    public void dropUnlisted(NodeSettings settings, Registry registry) {
+        Set<NotificationTracker.Listed> listed = listed(settings, registry);
+        receiverWorkers.values().forEach(worker -> worker.dropUnlisted(listed::contains));
+    }
+
+    private static Set<NotificationTracker.Listed> listed(NodeSettings settings, Registry registry) {
+        Set<NotificationTracker.Listed> all = new HashSet<>();
+        settings.receivers().forEach(receiver -> all.add(unserved(receiver.name())));
+        settings.templates()
+                .forEach(template -> all.add(unserved(template.output().toString())));
+        registry.services().values().forEach(service -> {
+            Optional<String> name = Optional.of(service.name().value());
+            all.add(new NotificationTracker.Listed(name, Optional.empty()));
+            service.backends()
+                    .forEach(backend -> all.add(new NotificationTracker.Listed(
+                            name, Optional.of(backend.id().endpoint().toString()))));
+        });
+        return all;
+    }
+
+    private static NotificationTracker.Listed unserved(String what) {
+        return new NotificationTracker.Listed(Optional.empty(), Optional.of(what));
+    }
+
+    /** Stops all receivers' threads. A message that is being sent may be lost. */
+    @Override
+    public void close() {
+        unfollow.run();
+        receiverWorkers.values().forEach(ReceiverWorker::close);
+    }
+}

@@ -1,0 +1,211 @@
+package org.bolabaden.outrider.report.stages;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.apply.render.OutputStatus;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReplicas;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.DrainImpact;
+import org.bolabaden.outrider.health.drain.DrainRefusedException;
+import org.bolabaden.outrider.health.drain.DrainRequest;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.jboss.logging.Logger;
+
+/**
+ * Carries out an operator's command and waits until it is planned, so that the operator's next query shows the change.
+ * Blocks; safe for use by several threads.
+ *
+ * @param taking reloads the registry; given true, it accepts it however much it removes
+ */
+public record OperatorCommandExecutor(SidecarComponents stages, Consumer<Boolean> taking) {
+    private static final Duration LONGEST_RELOAD = Duration.ofSeconds(30);
+    private static final Duration LONGEST_PLANNING = Duration.ofSeconds(2);
+    private static final Duration LONGEST_MOVE = Duration.ofSeconds(30);
+    private static final Logger LOG = Logger.getLogger(OperatorCommandExecutor.class);
+
+    /**
+     * Reads the files again, plans, and brings the outputs up to date. Blocks until that is done, for at most half a
+     * minute, and for the fetch, for at most 20 s.
+     *
+     * @param accepted the held-back changes to force through
+     * @param fetch look at the registry's repository first, if there is one
+     */
+    public void reload(ForceReloadOptions accepted, boolean fetch) {
+        taking.accept(accepted.shrink());
+        if (fetch) {
+            stages.distribution().lookNow();
+            taking.accept(accepted.shrink());
+        }
+        if (accepted.overwrite() || accepted.whatIsHeld()) {
+            stages.discovery().releasePorts();
+            stages.discovery().decideNow();
+        }
+        List<OutputStatus> now = render(accepted.overwrite());
+        if (!accepted.whatIsHeld()) {
+            return;
+        }
+        boolean holdsFiles = now.stream().anyMatch(output -> output.state() == OutputStatus.State.HELD);
+        if (stages.registry().isHeld() && !holdsFiles && !accepted.overwrite()) {
+            taking.accept(true);
+            render(false);
+        } else {
+            render(true);
+        }
+    }
+
+    /** Renders the outputs for the running configuration, and returns their statuses. */
+    private List<OutputStatus> render(boolean overwrite) {
+        Configuration wanted = stages.running();
+        try {
+            stages.planned().await(change -> isOfOrAfter(change.running(), wanted), LONGEST_RELOAD);
+            return stages.outputs()
+                    .now(overwrite)
+                    .toCompletableFuture()
+                    .get(LONGEST_RELOAD.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException late) {
+            // The output stage reports its own faults; the caller only gets the outputs' statuses.
+            LOG.debug("the reload failed or timed out; replying with the current state of the proxy files", late);
+        }
+        return stages.outputs().statuses();
+    }
+
+    private static boolean isOfOrAfter(Configuration planned, Configuration wanted) {
+        return planned.equals(wanted) || planned.at().isAfter(wanted.at());
+    }
+
+    /**
+     * Starts or changes the target's drain. Blocks until it is planned, for at most two seconds.
+     *
+     * @param unsafe is told why moving a primary may lose writes, and which clients the drain cannot move
+     * @throws DrainRefusedException if it is not forced and would take out a primary or a service's last healthy
+     *     backend, or could move no client
+     */
+    public Drain drain(DrainTarget target, DrainRequest request, Consumer<String> unsafe) throws DrainRefusedException {
+        new HaproxyDrainPrecheck(stages).check(target, request.forced(), unsafe);
+        Optional<SiteDrain> site = SiteDrain.of(stages, target, request, unsafe);
+        if (request.movesPrimaries()) {
+            stages.drains().refuseIfLast(target, request, world());
+            movePrimaries(target, request.forced(), unsafe);
+        }
+        Drain drain = site.isPresent()
+                ? site.get().close(request, world(), unsafe)
+                : stages.drains().add(target, request, world());
+        awaitNewPlan();
+        return drain;
+    }
+
+    private DrainImpact.World world() {
+        Map<BackendId, BackendHealth> health = stages.health().snapshot();
+        Map<BackendId, PassthroughReplicas.Copy> passed =
+                stages.discovery().routing().planned().passedCopies();
+        Set<BackendId> keptOut = new HaproxyDrainPrecheck(stages).keptOut();
+        return new DrainImpact.World(
+                stages.drainable(),
+                id -> {
+                    BackendHealth known = health.get(id);
+                    PassthroughReplicas.Copy copy = passed.get(id);
+                    return (known != null && known.verdict().up() && !keptOut.contains(id))
+                            || (copy != null && copy.status() == BackendVerdict.Status.UP);
+                },
+                stages.primaries().serving());
+    }
+
+    private void movePrimaries(DrainTarget target, boolean forced, Consumer<String> unsafe)
+            throws DrainRefusedException {
+        Predicate<BackendId> leaving = Set.copyOf(target.among(stages.services()))::contains;
+        try {
+            for (ServiceName service : stages.primaries().offeredAmong(leaving)) {
+                Optional<String> fault = stages.primaries().move(service, leaving, forced, unsafe);
+                if (fault.isPresent()) {
+                    throw new DrainRefusedException(target, fault.get());
+                }
+                if (!stages.planned()
+                        .await(change -> stages.primaries().isOfferedBeside(service, leaving), LONGEST_MOVE)) {
+                    throw new DrainRefusedException(
+                            target,
+                            "its sentinels have begun a failover of " + service
+                                    + ", and no new primary is confirmed after " + LONGEST_MOVE.toSeconds()
+                                    + " s: look at 'outrider failovers'");
+                }
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new DrainRefusedException(target, "the sidecar is stopping");
+        }
+    }
+
+    /**
+     * Ends the target's drains, on whichever node they were made. Blocks as {@link #drain} does.
+     *
+     * @return true if the target was drained
+     */
+    public boolean undrain(DrainTarget target) {
+        Map<ServiceName, MaintenancePageSettings> closures = stages.drains().inForce().closures();
+        MaintenancePageSettings ended = target instanceof DrainTarget.OfService named ? closures.get(named.service()) : null;
+        boolean was = stages.drains().remove(target);
+        if (was) {
+            closures.forEach((service, closure) -> {
+                if (ended != null && closure.site().equals(ended.site())) {
+                    stages.drains().remove(new DrainTarget.OfService(service));
+                }
+            });
+            awaitNewPlan();
+        }
+        return was;
+    }
+
+    /**
+     * Forgets the saved primary of the service. Blocks as {@link #drain} does.
+     *
+     * @return whether the service has one
+     */
+    public boolean forgetPrimary(ServiceName service) {
+        boolean had = stages.primaries().forget(service);
+        if (had) {
+            awaitNewPlan();
+        }
+        return had;
+    }
+
+    /**
+     * Forgets a host or service whose container or node is gone, on all nodes. Blocks as {@link #drain} does.
+     *
+     * @return false if nothing of that name is gone
+     */
+    public boolean forget(String name) {
+        boolean gone = stages.discovery().forget(name);
+        if (gone) {
+            awaitNewPlan();
+        }
+        return gone;
+    }
+
+    /** Waits for a new plan, so that the operator's next query shows the change. */
+    private void awaitNewPlan() {
+        stages.discovery().decideNow();
+        stages.peers().publishSoon();
+        long outdated = stages.planned().begun();
+        stages.planner().replan();
+        try {
+            stages.planned().await(change -> change.plan().sequence() > outdated, LONGEST_PLANNING);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package org.bolabaden.outrider.fleet.discovery.localroutes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.WHOLE;
+
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.fleet.traefik.model.Configs;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which services and TLS options keep a router at home. */
+class LocalOnlyRouterReasonsTest {
+    private static final String MIDDLEWARES = """
+            - {name: moved@docker, redirectScheme: {scheme: https}}
+            - {name: squeeze@docker, compress: {}}
+            """;
+
+    private static Optional<String> whyAtHome(String routerKeys, TraefikConfig files) {
+        TraefikConfig config = Configs.api(
+                        "[{name: websecure, address: ':443'}]",
+                        "[{name: app@docker, rule: '" + WHOLE + "', entryPoints: [websecure], " + routerKeys + "}]",
+                        "[{name: app@docker, loadBalancer: {servers: [{url: 'http://app:8080'}]}}]",
+                        MIDDLEWARES)
+                .withTlsOptionsOf(files);
+        return new LocalOnlyRouterReasons(HERE, DiscoveryRules.ALL, config)
+                .ofRouter(config.http().routers().get("app@docker"));
+    }
+
+    private static Optional<String> whyAtHome(String routerKeys) {
+        return whyAtHome(routerKeys, TraefikConfig.EMPTY);
+    }
+
+    private static Optional<String> withOptions(String name, String definition) {
+        return whyAtHome(
+                "service: app, tls: {options: " + name + "}",
+                Configs.file("tls: {options: {" + name.replace("@file", "") + ": " + definition + "}}"));
+    }
+
+    @Test
+    void aRouterThatTraefikHasDisabledStaysAtHome() {
+        assertThat(whyAtHome("service: app, status: enabled")).isEmpty();
+        assertThat(whyAtHome("service: app, status: disabled"))
+                .hasValue("Traefik found an error in this router, and does not serve it");
+    }
+
+    @Test
+    void aRouterThatOnlyRedirectsIsShared() {
+        assertThat(whyAtHome("service: noop@internal, middlewares: [moved@docker]"))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"api@internal, moved@docker", "dashboard@internal, squeeze@docker", "noop@internal, squeeze@docker"})
+    void anyOtherRouterToTraefikItselfStaysAtHome(String service, String middleware) {
+        assertThat(whyAtHome("service: " + service + ", middlewares: [" + middleware + "]"))
+                .hasValue("it leads to Traefik's own service " + service);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "mtls@file, RequireAndVerifyClientCert",
+        "mtls@file, VerifyClientCertIfGiven",
+        "mtls@file, RequestClientCert",
+        "default, RequireAndVerifyClientCert",
+        "default, RequireAnyClientCert"
+    })
+    void tlsOptionsThatAskForAClientCertificateKeepTheRouterAtHome(String name, String type) {
+        assertThat(withOptions(name, "{clientAuth: {clientAuthType: " + type + "}}"))
+                .hasValue(
+                        "its TLS options " + name + " ask for a client certificate, which another node cannot pass on");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RequestClientCert", "VerifyClientCertIfGiven"})
+    void defaultOptionsThatOnlyOfferToTakeACertificateDoNot(String type) {
+        assertThat(withOptions("default", "{clientAuth: {clientAuthType: " + type + "}}"))
+                .isEmpty();
+    }
+
+    @Test
+    void tlsOptionsWithoutAClientCertificateAreShared() {
+        assertThat(withOptions("modern@file", "{minVersion: VersionTLS13}")).isEmpty();
+    }
+
+    @Test
+    void tlsOptionsWithAnUnknownKeyKeepTheRouterAtHome() {
+        assertThat(withOptions("modern@file", "{minVersion: VersionTLS13, novelty: strict}")
+                        .orElseThrow())
+                .startsWith("its TLS options modern@file have a key that Outrider does not know")
+                .contains("novelty");
+    }
+
+    @Test
+    void tlsOptionsThatNoFileShowsKeepTheRouterAtHome() {
+        assertThat(whyAtHome("service: app, tls: {options: mtls@file}").orElseThrow())
+                .startsWith("its TLS options mtls@file are not defined in");
+    }
+}
