@@ -232,7 +232,7 @@ class ArchitectureTest {
                         ROOT + "support.cause",
                         ROOT + "health.verdicts..",
                         ROOT + "fleet.ownership..",
-                        ROOT + "fleet.holder..",
+                        ROOT + "fleet.election..",
                         ROOT + "plan..",
                         ROOT + "apply.dns",
                         ROOT + "report.verdict",

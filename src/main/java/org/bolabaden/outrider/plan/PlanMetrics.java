@@ -12,8 +12,8 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.support.observe.PrometheusLabelSet;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
+import org.bolabaden.outrider.support.observe.PrometheusLabelSet;
 
 /**
  * Exports verdicts and plans to Prometheus: one series a backend for {@code outrider_backend_up},
@@ -39,7 +39,10 @@ public record PlanMetrics(
         implements MetricsWriter.Source {
     /** A backend's labels, plan and health, from which its samples are made. */
     private record OneBackend(
-            PrometheusLabelSet labels, ServerPlan server, BackendsReceivingTraffic.Served served, Optional<BackendHealth> known) {
+            PrometheusLabelSet labels,
+            ServerPlan server,
+            BackendsReceivingTraffic.Served served,
+            Optional<BackendHealth> known) {
         boolean up() {
             // A primary counts as absent among its read replicas. It is exported as up while it serves reads in their
             // place.

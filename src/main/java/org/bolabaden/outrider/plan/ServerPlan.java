@@ -6,8 +6,8 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.health.weights.ReducedWeight;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
-import org.bolabaden.outrider.support.observe.PrometheusLabelSet;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
+import org.bolabaden.outrider.support.observe.PrometheusLabelSet;
 
 /**
  * The desired state of one server.

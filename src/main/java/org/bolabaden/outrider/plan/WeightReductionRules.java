@@ -70,7 +70,9 @@ final class WeightReductionRules {
                                 && !other.backend().equals(backend));
         return needed
                 ? Optional.empty()
-                : Stream.of(input.held(backend).flatMap(BackendHealthForPlanning::recovered), undrained(pool, backend.id()))
+                : Stream.of(
+                                input.held(backend).flatMap(BackendHealthForPlanning::recovered),
+                                undrained(pool, backend.id()))
                         .flatMap(Optional::stream)
                         .max(Comparator.naturalOrder());
     }

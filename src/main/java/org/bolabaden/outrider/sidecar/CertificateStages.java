@@ -5,10 +5,10 @@ import org.bolabaden.outrider.apply.certificates.CertificateStage;
 import org.bolabaden.outrider.apply.certificates.order.CertificateOrderingStage;
 import org.bolabaden.outrider.apply.certificates.order.PeerAcmeAccountVerifier;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeServerClock;
-import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
+import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
 import org.bolabaden.outrider.fleet.peers.PeerSecretsFetcher;
-import org.bolabaden.outrider.report.frontdoor.ProxyCertificateInventory;
+import org.bolabaden.outrider.report.siteprobes.ProxyCertificateInventory;
 
 /** The stages that share certificates between the nodes, order them, and watch which ones the proxies serve. */
 record CertificateStages(CertificateStage shared, CertificateOrderingStage orders, ProxyCertificateInventory served) {
@@ -16,14 +16,14 @@ record CertificateStages(CertificateStage shared, CertificateOrderingStage order
     static CertificateStages of(
             CommonComponentDependencies context,
             ConfigurationStages configuration,
-            Optional<HaproxyStage> haproxy,
+            Optional<HaproxySyncStage> haproxy,
             LateBoundComponentCalls later) {
         PeerReportTracker peers = configuration.peers();
         AcmeServerClock authorityClock = new AcmeServerClock(context.clock());
         CertificateStage shared = new CertificateStage(
                 new PeerSecretsFetcher(context.vertx(), peers, configuration::settings),
                 configuration.files(),
-                () -> haproxy.flatMap(HaproxyStage::actual)
+                () -> haproxy.flatMap(HaproxySyncStage::actual)
                         .map(actual -> actual.worker().pid()),
                 peers::publishSoon,
                 later::onCertificates,

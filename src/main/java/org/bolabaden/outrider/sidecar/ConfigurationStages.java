@@ -23,7 +23,7 @@ import org.bolabaden.outrider.fleet.routing.RoutingFromSavedState;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.drain.ClockJumpTracker;
-import org.bolabaden.outrider.health.drain.DrainStage;
+import org.bolabaden.outrider.health.drain.DrainManager;
 import org.bolabaden.outrider.support.observe.EventLog;
 
 /**
@@ -37,7 +37,7 @@ record ConfigurationStages(
         RegistryReloader registry,
         HaproxyBackendDiscovery haproxy,
         PeerReportTracker peers,
-        DrainStage drains,
+        DrainManager drains,
         RouterAndCertificateWriter files,
         RoutingStage discovery) {
 
@@ -69,7 +69,7 @@ record ConfigurationStages(
                 new RegistryReloader.Start(
                         context.settings(), read, launch.force, guard, RoutingFromSavedState::count)));
         peers.membership().configure(registry.running());
-        DrainStage drains = new DrainStage(
+        DrainManager drains = new DrainManager(
                 state,
                 context.settings().node(),
                 peers.drains(registry.running()),

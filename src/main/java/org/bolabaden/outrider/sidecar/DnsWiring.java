@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.dns.update.DnsRecordsStage;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
-import org.bolabaden.outrider.health.drain.DrainStage;
+import org.bolabaden.outrider.health.drain.DrainManager;
 
 /** Makes the stage for public DNS records, with what it must know of the fleet. */
 final class DnsWiring {
@@ -23,7 +23,7 @@ final class DnsWiring {
             Supplier<Optional<String>> deadEdge) {
         NodeName self = context.settings().node();
         PeerReportTracker peers = configuration.peers();
-        DrainStage drains = configuration.drains();
+        DrainManager drains = configuration.drains();
         return new DnsRecordsStage(
                 new DnsRecordsStage.Seams(
                         self.value(),

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
-import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
+import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
 import org.bolabaden.outrider.apply.haproxy.desired.ServersUpAtStartup;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
@@ -123,7 +123,7 @@ final class HaproxyHealthFeedback implements Stage, TrafficCountersListener {
         stages.get().outliers().onHaproxyRead();
         stages.get()
                 .haproxy()
-                .flatMap(HaproxyStage::responses)
+                .flatMap(HaproxySyncStage::responses)
                 .ifPresent(counts -> checking.falls().counted(counts).forEach(checking.engine()::probeSoon));
     }
 }

@@ -6,7 +6,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
+import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.Plan;
@@ -82,7 +82,7 @@ final class PlanLoop {
         Deadline end = Deadline.after(FOR_THE_LAST_PLAN);
         while (!end.hasPassed()
                 && stages.haproxy()
-                        .flatMap(HaproxyStage::lastPlan)
+                        .flatMap(HaproxySyncStage::lastPlan)
                         .filter(sent -> sent.sequence() < full.sequence())
                         .isPresent()) {
             LockSupport.parkNanos(5_000_000);

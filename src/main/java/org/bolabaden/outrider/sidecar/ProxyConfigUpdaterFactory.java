@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
-import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
+import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
 import org.bolabaden.outrider.apply.haproxy.files.BindAddressAvailabilityCheck;
 import org.bolabaden.outrider.apply.haproxy.files.CompositeHaproxyConfigCheck;
 import org.bolabaden.outrider.apply.haproxy.files.HaproxySyntaxCheck;
@@ -46,14 +46,14 @@ public final class ProxyConfigUpdaterFactory {
     /** Returns the outputs for the sidecar. */
     public static ConfigFileUpdater outputs(
             NodeSettings settings,
-            Optional<HaproxyStage> stage,
+            Optional<HaproxySyncStage> stage,
             Runnable lateVerdict,
             EventSink events,
             RenderMetrics metrics,
             HaproxyMetrics haproxy,
             PolledTraefikRouterPlanProvider traefik) {
         ProcessRunner commands = new ProcessRunner();
-        Optional<HaproxyPlanApplier> applier = stage.map(HaproxyStage::applier);
+        Optional<HaproxyPlanApplier> applier = stage.map(HaproxySyncStage::applier);
         ReloadStrategy reload = new HaproxyReload(
                 settings.haproxy().socket().map(RuntimeSocket::new),
                 settings.haproxy().masterSocket().map(socket -> new MasterSocket(socket, MASTER_DEADLINE)),

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.sidecar;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
-import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
+import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
 import org.bolabaden.outrider.apply.render.ConfigFileUpdateLoop;
 import org.bolabaden.outrider.apply.render.RenderMetrics;
 import org.bolabaden.outrider.apply.traefik.PolledTraefikRouterPlanProvider;
@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.observe.EventLog;
  * @param haproxy empty if this node drives no HAProxy
  */
 record ProxyStages(
-        Optional<HaproxyStage> haproxy,
+        Optional<HaproxySyncStage> haproxy,
         HaproxyHealthFeedback feedback,
         PolledTraefikRouterPlanProvider traefik,
         TraefikMetricsExporter traefikMetrics,
@@ -43,15 +43,15 @@ record ProxyStages(
             otlp.ifPresent(export -> export.proven(plan));
             stages.get()
                     .haproxy()
-                    .flatMap(HaproxyStage::lastPlan)
+                    .flatMap(HaproxySyncStage::lastPlan)
                     .ifPresent(applied -> stages.get().healthEvents().weighed(applied, stages.get()::proxies));
         });
         HaproxyHealthFeedback feedback = new HaproxyHealthFeedback(stages, checks, haproxyMetrics);
-        Optional<HaproxyStage> haproxy = HaproxyStage.of(
+        Optional<HaproxySyncStage> haproxy = HaproxySyncStage.of(
                 context.settings(),
                 upgraded,
                 events,
-                new HaproxyStage.Listeners(haproxyMetrics, primaries::noted, feedback::onFirstSeen, feedback));
+                new HaproxySyncStage.Listeners(haproxyMetrics, primaries::noted, feedback::onFirstSeen, feedback));
         haproxy.ifPresent(stage -> haproxyMetrics.driven(context.meters()));
         Runnable render = () -> stages.get().outputs().look();
         PolledTraefikRouterPlanProvider traefik = PolledTraefikRouterPlanProvider.following(

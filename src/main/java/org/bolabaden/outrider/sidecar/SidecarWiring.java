@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.order.CertificateOrderingStage;
 import org.bolabaden.outrider.apply.haproxy.BackendBindsAndTrafficReader;
-import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
+import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxyBackendDiscovery;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxyDiscoveryStage;
 import org.bolabaden.outrider.apply.haproxy.sync.OutriderUpgradeDetector;
@@ -38,7 +38,7 @@ import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.routing.saved.ServicesExpectedAfterRestore;
 import org.bolabaden.outrider.fleet.traefik.RouterRequestCounts;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
-import org.bolabaden.outrider.health.outliers.OutlierStage;
+import org.bolabaden.outrider.health.outliers.OutlierDetectionStage;
 import org.bolabaden.outrider.health.outliers.SaturatedBackendAnnouncements;
 import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
@@ -48,10 +48,10 @@ import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.plan.ReplanRequest;
-import org.bolabaden.outrider.report.frontdoor.CertificateChangeRecheck;
-import org.bolabaden.outrider.report.frontdoor.MissingDnsRecordCheck;
-import org.bolabaden.outrider.report.frontdoor.RouteAndCertificateCheckStage;
-import org.bolabaden.outrider.report.frontdoor.RouteMonitor;
+import org.bolabaden.outrider.report.siteprobes.CertificateChangeRecheck;
+import org.bolabaden.outrider.report.siteprobes.MissingDnsRecordCheck;
+import org.bolabaden.outrider.report.siteprobes.RouteAndCertificateCheckStage;
+import org.bolabaden.outrider.report.siteprobes.RouteMonitor;
 import org.bolabaden.outrider.report.history.HistoryRecordingStage;
 import org.bolabaden.outrider.report.notify.send.DeliveryCounts;
 import org.bolabaden.outrider.report.notify.send.MessageSender;
@@ -177,7 +177,7 @@ class SidecarWiring {
                         node,
                         () -> stages().sample(),
                         () -> stages().requests().traffic(),
-                        proxies.haproxy().map(HaproxyStage::observer).orElseGet(DryRunObserver::new),
+                        proxies.haproxy().map(HaproxySyncStage::observer).orElseGet(DryRunObserver::new),
                         events,
                         clock),
                 verdict,
@@ -214,14 +214,14 @@ class SidecarWiring {
             ConfigurationStages configuration, HealthCheckStages checks, ProxyStages proxies) {
         return new RequestCounter(new RequestCounter.Inputs(
                 configuration::services,
-                proxies.haproxy().map(HaproxyStage::requests),
+                proxies.haproxy().map(HaproxySyncStage::requests),
                 proxies.traefikMetrics(),
                 configuration.poller()::running,
                 checks.counts(),
                 backend -> checks.health().of(backend).flatMap(BackendHealth::last)));
     }
 
-    private static OutlierStage outliers(
+    private static OutlierDetectionStage outliers(
             ConfigurationStages configuration,
             HealthCheckStages checks,
             ProxyStages proxies,
@@ -229,14 +229,14 @@ class SidecarWiring {
             Runnable replan,
             EventLog events) {
         TraefikPoller poller = configuration.poller();
-        return new OutlierStage(
-                new OutlierStage.Inputs(
+        return new OutlierDetectionStage(
+                new OutlierDetectionStage.Inputs(
                         planned::plan,
                         checks.health(),
                         service -> proxies.haproxy()
                                 .map(stage -> stage.balancing(service))
                                 .orElse(PoolBalancingConfig.BY_REGISTRY),
-                        () -> proxies.haproxy().flatMap(HaproxyStage::responses),
+                        () -> proxies.haproxy().flatMap(HaproxySyncStage::responses),
                         proxies.traefikMetrics()::responses,
                         proxies.traefikMetrics()::readSoon,
                         () -> poller.running()
@@ -270,7 +270,7 @@ class SidecarWiring {
         all.addAll(List.of(checks.standbys(), checks.followed(), checks.falls()));
         following(context, configuration.haproxy(), feedback).ifPresent(all::add);
         all.addAll(List.of(checks.recent(), checks.replicas(), checks.engine(), checks.watch(), checks.witnesses()));
-        stages.haproxy().map(HaproxyStage::passiveChecks).ifPresent(all::add);
+        stages.haproxy().map(HaproxySyncStage::passiveChecks).ifPresent(all::add);
         all.addAll(List.of(stages.records(), poller, stages.traefikMetrics(), stages.outliers()));
         all.addAll(List.of(stages.distribution(), stages.editions(), stages.peers()));
         all.addAll(List.of(stages.certificates(), stages.frontDoor()));

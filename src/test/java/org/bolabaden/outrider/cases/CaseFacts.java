@@ -67,7 +67,8 @@ final class CaseFacts {
     }
 
     private void close(String host, String message, Instant now) {
-        MaintenancePageSettings closure = new MaintenancePageSettings(host, Optional.of(message), host, "Host(`" + host + "`)");
+        MaintenancePageSettings closure =
+                new MaintenancePageSettings(host, Optional.of(message), host, "Host(`" + host + "`)");
         drains = drains.with(new Drain(
                 DrainTarget.of("service", host),
                 Optional.empty(),

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
 import org.bolabaden.outrider.fleet.discovery.passthrough.UnleasedRouters;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
-import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
+import org.bolabaden.outrider.fleet.election.ActiveCopyEligibility;
 import org.bolabaden.outrider.fleet.routing.ActiveCopyEligibilityEvaluator;
 import org.bolabaden.outrider.fleet.routing.FleetRouting;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;

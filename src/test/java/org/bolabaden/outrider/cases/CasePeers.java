@@ -17,7 +17,7 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
-import org.bolabaden.outrider.fleet.holder.PeerElectionReports;
+import org.bolabaden.outrider.fleet.election.PeerElectionReports;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;

@@ -19,13 +19,13 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.sync.SimulatedDriver;
 import org.bolabaden.outrider.apply.render.ConfigFileUpdateLoop;
-import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.apply.render.ConfigFileUpdater;
+import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.apply.render.RenderSchedule;
 import org.bolabaden.outrider.apply.render.SimulatedOutputs;
 import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
-import org.bolabaden.outrider.apply.render.model.TraefikRouterPlanProvider;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
+import org.bolabaden.outrider.apply.render.model.TraefikRouterPlanProvider;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -41,7 +41,7 @@ import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.health.drain.DrainImpact;
 import org.bolabaden.outrider.health.drain.DrainRefusedException;
 import org.bolabaden.outrider.health.drain.DrainRequest;
-import org.bolabaden.outrider.health.drain.DrainStage;
+import org.bolabaden.outrider.health.drain.DrainManager;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
@@ -75,7 +75,7 @@ public final class SimulatedSidecar {
     private final RegistryReloader registry;
     private final HealthTracker board;
     private final SimulatedPeers peers;
-    private final DrainStage drains;
+    private final DrainManager drains;
     private final HealthEventReporter reports;
     private final HealthEvents verdictEvents = new HealthEvents();
     private final SimulatedDriver driver;
@@ -110,8 +110,7 @@ public final class SimulatedSidecar {
                 new RegistryHistory(files, settings.stateDir(), machine),
                 machine.clock(),
                 machine,
-                new RegistryReloader.Start(
-                        settings, Optional.empty(), machine.has(Mistake.IGNORES_THE_SHRINK_GUARD)),
+                new RegistryReloader.Start(settings, Optional.empty(), machine.has(Mistake.IGNORES_THE_SHRINK_GUARD)),
                 write -> machine.later(HISTORY, write));
         probes = new SimulatedProbes(machine, this::running);
         board = new HealthTracker(
@@ -123,7 +122,7 @@ public final class SimulatedSidecar {
                 ReducedCheckFrequencyPolicy.CLOSE,
                 BusyOrDeadProber.NONE);
         peers = new SimulatedPeers(machine, settings.stateDir(), this::planSoon);
-        drains = new DrainStage(settings.stateDir(), settings.node(), () -> peers, machine, machine.clock());
+        drains = new DrainManager(settings.stateDir(), settings.node(), () -> peers, machine, machine.clock());
         reports = new HealthEventReporter(
                 machine, () -> running().registry(), drains::inForce, Set::of, board, machine.clock());
         driver = new SimulatedDriver(
@@ -327,7 +326,8 @@ public final class SimulatedSidecar {
         ConfigFileUpdateLoop.Wanted now = wanted.get();
         statuses = outputs.apply(
                 now.settings().templates(),
-                TemplateModelBuilder.of(now.settings(), now.registryVersion(), now.plan(), TraefikRouterPlanProvider.EMPTY),
+                TemplateModelBuilder.of(
+                        now.settings(), now.registryVersion(), now.plan(), TraefikRouterPlanProvider.EMPTY),
                 ConfigFileUpdater.Mode.NORMAL);
         driver.applier().filesWritten(now.plan().sequence());
         applying.wake();

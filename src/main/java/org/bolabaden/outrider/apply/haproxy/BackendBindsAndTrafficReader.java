@@ -59,7 +59,7 @@ public final class BackendBindsAndTrafficReader {
     }
 
     /** Follows that stage's HAProxy. Its files are not read if built-in templates make all frontends. */
-    public BackendBindsAndTrafficReader(HaproxyStage stage, NodeSettings settings) {
+    public BackendBindsAndTrafficReader(HaproxySyncStage stage, NodeSettings settings) {
         List<NodeSettings.Template> templates = settings.templates().stream()
                 .filter(template -> ProxyKind.of(template) == ProxyKind.HAPROXY)
                 .toList();

@@ -126,9 +126,7 @@ public final class GitBranchPuller implements AutoCloseable {
     }
 
     private Look fetch(
-            BareGitClone clone,
-            ServicesYamlSyncSettings.Git wanted,
-            Optional<GitCheckoutDirectories.Present> present)
+            BareGitClone clone, ServicesYamlSyncSettings.Git wanted, Optional<GitCheckoutDirectories.Present> present)
             throws FetchException, IOException {
         boolean used = clone.exists();
         try {
@@ -145,9 +143,7 @@ public final class GitBranchPuller implements AutoCloseable {
     }
 
     private Look take(
-            BareGitClone clone,
-            ServicesYamlSyncSettings.Git wanted,
-            Optional<GitCheckoutDirectories.Present> present)
+            BareGitClone clone, ServicesYamlSyncSettings.Git wanted, Optional<GitCheckoutDirectories.Present> present)
             throws FetchException, IOException {
         String commit = clone.fetch(wanted);
         try {

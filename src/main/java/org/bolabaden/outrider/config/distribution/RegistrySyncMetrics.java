@@ -14,8 +14,7 @@ public final class RegistrySyncMetrics {
     private RegistrySyncMetrics() {}
 
     /** Registers the metrics of distribution. */
-    public static void register(
-            RegistryReloader registry, GitPollingStage distribution, DynamicSeriesMeters meters) {
+    public static void register(RegistryReloader registry, GitPollingStage distribution, DynamicSeriesMeters meters) {
         meters.gauges(
                 "outrider.registry.info",
                 "Always 1. The version label is a hash of the running services.yaml,"

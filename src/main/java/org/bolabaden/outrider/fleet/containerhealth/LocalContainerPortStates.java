@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
 import org.bolabaden.outrider.fleet.discovery.connectivity.ProbeTargetBackendFactory;
-import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.health.probe.ProbeResult;
@@ -47,7 +47,7 @@ final class LocalContainerPortStates {
     }
 
     static List<Endpoint> ports(DiscoveredBackend name) {
-        return name.container().map(LocalRouteContainer::ports).orElse(List.of());
+        return name.container().map(RouteUpstreamContainer::ports).orElse(List.of());
     }
 
     /**
@@ -109,7 +109,7 @@ final class LocalContainerPortStates {
                 .orElse(name.gone() ? ContainerProbeDecision.GONE : ContainerProbeDecision.ASK);
     }
 
-    private PassiveContainerHealth rules(DiscoveredBackend name, LocalRouteContainer own) {
+    private PassiveContainerHealth rules(DiscoveredBackend name, RouteUpstreamContainer own) {
         return new PassiveContainerHealth(
                 name.isAsked() ? own : own.shielded(),
                 own.ports().stream().map(this::streak).toList(),
@@ -161,7 +161,7 @@ final class LocalContainerPortStates {
     }
 
     private void change(DiscoveredBackend name, UnaryOperator<ScaleToZeroDetector> step) {
-        if (name.container().filter(LocalRouteContainer::mayWake).isPresent()) {
+        if (name.container().filter(RouteUpstreamContainer::mayWake).isPresent()) {
             sleeps.put(name.backend().id(), step.apply(sleep(name)));
         }
     }

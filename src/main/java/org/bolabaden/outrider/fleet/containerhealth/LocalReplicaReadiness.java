@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
-import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition.Kind;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param ports the results of the servers' ports, as far as they are checked
  */
 record LocalReplicaReadiness(
-        Optional<LocalRouteContainer> container,
+        Optional<RouteUpstreamContainer> container,
         List<ContainerInTransition> changes,
         Map<Endpoint, ConsecutiveProbeFailures> ports,
         Instant now) {
@@ -79,7 +79,7 @@ record LocalReplicaReadiness(
     private boolean isInTraefik(ContainerInTransition change) {
         return container
                 .filter(own -> change.addresses().isEmpty()
-                        || own.kind() != LocalRouteContainer.Kind.SERVERS
+                        || own.kind() != RouteUpstreamContainer.Kind.SERVERS
                         || own.ports().stream()
                                 .anyMatch(port -> change.addresses().contains(port.host())))
                 .isPresent();

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.containerhealth;
 
 import java.util.List;
 import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
-import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.names.HostName;
  *
  * @param ports the recent results of the TCP checks of the container's ports
  */
-record PassiveContainerHealth(LocalRouteContainer container, List<ConsecutiveProbeFailures> ports, ScaleToZeroDetector sleep) {
+record PassiveContainerHealth(RouteUpstreamContainer container, List<ConsecutiveProbeFailures> ports, ScaleToZeroDetector sleep) {
     // What Traefik answers for a service without a healthy server.
     private static final FailureReason NO_SERVER = new FailureReason(Kind.STATUS, "503");
 
@@ -27,7 +27,7 @@ record PassiveContainerHealth(LocalRouteContainer container, List<ConsecutivePro
 
     /** Returns true if the port check of each of the container's servers has failed. */
     boolean isClosed() {
-        return container.kind() == LocalRouteContainer.Kind.SERVERS
+        return container.kind() == RouteUpstreamContainer.Kind.SERVERS
                 && ports.stream().allMatch(port -> port.failures() > 0);
     }
 

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
-import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
@@ -101,7 +101,7 @@ final class UnreadyReplicaFilter {
     private static List<ContainerInTransition> concerning(DiscoveredBackend copy, List<ContainerInTransition> changes) {
         String host = AdvertisedRoute.hostOf(copy.route());
         String router = copy.route().substring(host.length()).strip();
-        String service = copy.container().map(LocalRouteContainer::service).orElse("");
+        String service = copy.container().map(RouteUpstreamContainer::service).orElse("");
         return changes.stream()
                 .filter(change -> change.concerns(router, host, service))
                 .toList();

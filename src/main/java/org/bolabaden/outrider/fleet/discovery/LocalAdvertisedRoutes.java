@@ -20,7 +20,7 @@ import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
-import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
 import org.bolabaden.outrider.fleet.discovery.localroutes.NodePublicEntryPoints;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouterAdvertisingRules;
 import org.bolabaden.outrider.fleet.discovery.localroutes.TraefikForwardingSettingsReader;
@@ -198,7 +198,7 @@ public final class LocalAdvertisedRoutes {
     }
 
     /** Returns the containers behind the routes, by the routes' keys. */
-    public Map<String, LocalRouteContainer> containers() {
+    public Map<String, RouteUpstreamContainer> containers() {
         return last.map(known -> known.judged().containers()).orElse(Map.of());
     }
 }

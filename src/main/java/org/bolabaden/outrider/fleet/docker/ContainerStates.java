@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.fleet.holder.ApplicationId;
+import org.bolabaden.outrider.fleet.election.ApplicationId;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 
 /**

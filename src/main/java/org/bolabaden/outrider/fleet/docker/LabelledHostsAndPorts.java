@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.fleet.holder.ApplicationId;
+import org.bolabaden.outrider.fleet.election.ApplicationId;
 
 /** What the labels of some containers ask for, in the texts of {@link OutriderLabels#requests}. Pure. */
 public record LabelledHostsAndPorts(Set<String> texts) {

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
-import org.bolabaden.outrider.fleet.holder.ApplicationId;
+import org.bolabaden.outrider.fleet.election.ApplicationId;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.support.names.HostName;
 

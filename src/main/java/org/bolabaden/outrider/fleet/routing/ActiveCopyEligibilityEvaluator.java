@@ -10,7 +10,7 @@ import java.util.function.Function;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
+import org.bolabaden.outrider.fleet.election.ActiveCopyEligibility;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.drain.Drains;

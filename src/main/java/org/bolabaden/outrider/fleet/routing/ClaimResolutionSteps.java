@@ -24,7 +24,7 @@ import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.fleet.gone.GoneServicesEvaluation;
-import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
+import org.bolabaden.outrider.fleet.election.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
-import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
+import org.bolabaden.outrider.fleet.election.ActiveCopyEligibility;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.health.drain.Drains;
 

@@ -29,8 +29,8 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStateCollec
 import org.bolabaden.outrider.fleet.docker.DockerContainerWatcher;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
-import org.bolabaden.outrider.fleet.holder.StoredRouteHolders;
+import org.bolabaden.outrider.fleet.election.ActiveCopyEligibility;
+import org.bolabaden.outrider.fleet.election.StoredRouteHolders;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniNameReservation;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
+import org.bolabaden.outrider.fleet.election.HostClaimPrecedence;
 
 /** The offers of all nodes with the holders' ranks written into them, as the later steps and earlier releases read them. Pure. */
 record RankedAdvertisedRoutes(FleetAdvertisedRoutes all, List<HostClaimPrecedence> ranks) {

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
-import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
+import org.bolabaden.outrider.fleet.election.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;

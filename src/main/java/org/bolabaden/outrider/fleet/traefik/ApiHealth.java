@@ -19,7 +19,7 @@ public final class ApiHealth {
     public static final String ROUTER_NOT_WRITTEN = ApiRouterFile.NAME + " cannot be written";
 
     /** How long the API's first answer may take, since Traefik needs some seconds to load Outrider's own router to it. */
-    public static final Duration FIRST_ANSWER = ApiRouterInstaller.PATIENCE.multipliedBy(4);
+    public static final Duration FIRST_ANSWER = TraefikApiRouterInstaller.PATIENCE.multipliedBy(4);
 
     private static final int REPORTED_AT = 3;
 

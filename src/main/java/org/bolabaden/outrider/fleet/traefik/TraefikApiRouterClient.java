@@ -27,7 +27,7 @@ final class TraefikApiRouterClient {
 
     private final ApiRouterCredentials key = ApiRouterCredentials.random();
     private final ApiEntryPointSelector entryPoints;
-    private final ApiRouterInstaller router;
+    private final TraefikApiRouterInstaller router;
     private final Duration afterRefusal;
     private Optional<SSLSocketFactory> tls = Optional.empty();
     private Optional<Refusal> refusal = Optional.empty();
@@ -36,12 +36,12 @@ final class TraefikApiRouterClient {
     private record Refusal(Deadline at, ApiAddresses candidates, String why) {}
 
     TraefikApiRouterClient(RouterWriter writer) {
-        this(writer, ApiRouterInstaller.PATIENCE, AFTER_REFUSAL);
+        this(writer, TraefikApiRouterInstaller.PATIENCE, AFTER_REFUSAL);
     }
 
     TraefikApiRouterClient(RouterWriter writer, Duration patience, Duration afterRefusal) {
         this.entryPoints = new ApiEntryPointSelector(patience);
-        this.router = new ApiRouterInstaller(key, entryPoints, writer);
+        this.router = new TraefikApiRouterInstaller(key, entryPoints, writer);
         this.afterRefusal = afterRefusal;
     }
 
@@ -64,11 +64,11 @@ final class TraefikApiRouterClient {
      */
     TraefikApi find(Path rendered, NodeSettings.Traefik settings, ApiAddresses candidates, IntFunction<String> refused)
             throws IOException {
-        if (ApiRouterInstaller.exists(rendered)) {
+        if (TraefikApiRouterInstaller.exists(rendered)) {
             router.keep(rendered, settings, candidates.addresses());
         }
         Duration pause =
-                isPending() ? Collections.min(List.of(afterRefusal, ApiRouterInstaller.PATIENCE)) : afterRefusal;
+                isPending() ? Collections.min(List.of(afterRefusal, TraefikApiRouterInstaller.PATIENCE)) : afterRefusal;
         Optional<Refusal> recent = refusal.filter(last ->
                 last.candidates().equals(candidates) && !last.at().plus(pause).hasPassed());
         if (recent.isPresent()) {

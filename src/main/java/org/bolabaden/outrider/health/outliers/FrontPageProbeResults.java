@@ -67,7 +67,7 @@ record FrontPageProbeResults(Instant asked, Map<BackendId, String> failing, Set<
 
     /** Requests the front page from all twins at once. */
     static CompletableFuture<FrontPageProbeResults> ask(
-            HealthyUndrainedBackends twins, OutlierStage.Prober prober, Instant now) {
+            HealthyUndrainedBackends twins, OutlierDetectionStage.Prober prober, Instant now) {
         Map<BackendId, List<CompletableFuture<ProbeResult>>> asked = new HashMap<>();
         for (Backend backend : twins.up()) {
             asked.put(
@@ -119,7 +119,7 @@ record FrontPageProbeResults(Instant asked, Map<BackendId, String> failing, Set<
      * @param name unique among the backend's running requests, since the probe engine runs only one check for each backend id
      */
     static CompletableFuture<ProbeResult> askOnce(
-            Service service, Backend backend, String name, Duration timeout, OutlierStage.Prober prober) {
+            Service service, Backend backend, String name, Duration timeout, OutlierDetectionStage.Prober prober) {
         ServiceName unscheduled = new ServiceName(
                 "front-" + name + "-" + Integer.toHexString(service.name().hashCode()));
         return prober.probe(backend, backend.of(unscheduled, request(service, backend, timeout)))

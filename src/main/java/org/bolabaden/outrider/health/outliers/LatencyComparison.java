@@ -48,7 +48,7 @@ record LatencyComparison(double own, double twin) {
 
     /** Asks each copy once. The result does not wait for a copy that has lost, since its queue may be long. */
     static CompletableFuture<LatencyComparison> run(
-            HealthyUndrainedBackends twins, OutlierStage.Prober prober, int number) {
+            HealthyUndrainedBackends twins, OutlierDetectionStage.Prober prober, int number) {
         long began = System.nanoTime();
         Map<Boolean, List<CompletableFuture<ProbeResult>>> asked = twins.up().stream()
                 .collect(Collectors.partitioningBy(

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
-/** Keeps an internal error in the work for one service from stopping the others. Confined to the thread of the {@link OutlierStage}. */
+/** Keeps an internal error in the work for one service from stopping the others. Confined to the thread of the {@link OutlierDetectionStage}. */
 final class PerServiceExceptionGuard {
     private static final Duration BETWEEN_REPORTS = Duration.ofMinutes(1);
 

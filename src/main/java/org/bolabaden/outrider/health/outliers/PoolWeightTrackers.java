@@ -25,19 +25,19 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a {@link PoolWeightTracker} for each service that has visitors or a busy backend. Confined to the thread of the {@link OutlierStage}. */
+/** Keeps a {@link PoolWeightTracker} for each service that has visitors or a busy backend. Confined to the thread of the {@link OutlierDetectionStage}. */
 public final class PoolWeightTrackers {
 
     private static final WeightController.Rules FIXED = new WeightController.Rules(Optional.empty(), false);
 
-    private final OutlierStage.Inputs inputs;
+    private final OutlierDetectionStage.Inputs inputs;
     private final PerServiceExceptionGuard faults;
     private final ProxyRequestCounterDeltas<BackendId> haproxy = new ProxyRequestCounterDeltas<>();
     private final Map<ServiceName, PoolWeightTracker> pools = new HashMap<>();
     private final Map<ServiceName, CompletableFuture<LatencyComparison>> races = new HashMap<>();
     private int raceNumber;
 
-    PoolWeightTrackers(OutlierStage.Inputs inputs, PerServiceExceptionGuard faults) {
+    PoolWeightTrackers(OutlierDetectionStage.Inputs inputs, PerServiceExceptionGuard faults) {
         this.faults = faults;
         this.inputs = inputs;
     }

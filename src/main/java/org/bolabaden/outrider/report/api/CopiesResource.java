@@ -11,7 +11,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
-import org.bolabaden.outrider.report.frontdoor.ContainerProbeResult;
+import org.bolabaden.outrider.report.siteprobes.ContainerProbeResult;
 import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;

@@ -74,7 +74,9 @@ final class OpenIncidents {
                                     false,
                                     before.counts()
                                             || !now.isBefore(before.noticed.plus(
-                                                    grace.covers(cause) ? RedeployAlertSuppression.LONGEST : SHORTEST))));
+                                                    grace.covers(cause)
+                                                            ? RedeployAlertSuppression.LONGEST
+                                                            : SHORTEST))));
         }
         gone.values().removeIf(entry -> entry.earlier && now.isBefore(started.plus(SETTLING)));
         open.keySet().removeAll(gone.keySet());

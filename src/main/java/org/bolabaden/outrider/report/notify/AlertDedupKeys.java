@@ -32,7 +32,8 @@ record AlertDedupKeys(String node) {
 
     /** The problems that one message reports of one cause are one incident. */
     String ofIncident(FaultKey key, FaultNotificationState notice, Instant sent) {
-        return hash(node, sent.toString(), notice.alarm().map(AlertInstance::root).orElseGet(() -> of(key, notice)));
+        return hash(
+                node, sent.toString(), notice.alarm().map(AlertInstance::root).orElseGet(() -> of(key, notice)));
     }
 
     private String place(AlertInstance alarm) {

@@ -100,7 +100,9 @@ public final class AlertmanagerBody {
         alert.putObject("annotations")
                 .put(
                         "summary",
-                        line.alarm().map(AlertInstance::title).orElse(line.event().replace('_', ' ')))
+                        line.alarm()
+                                .map(AlertInstance::title)
+                                .orElse(line.event().replace('_', ' ')))
                 .put("description", line.reason());
     }
 }

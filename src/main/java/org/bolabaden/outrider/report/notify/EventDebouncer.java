@@ -76,7 +76,8 @@ final class EventDebouncer {
         if (delay.isSet()) {
             return notice.since().plus(delay.untilAlert());
         }
-        return notice.since().plus(isUpdating(notice.event()) ? RedeployAlertSuppression.LONGEST : AlertInstance.PATIENCE);
+        return notice.since()
+                .plus(isUpdating(notice.event()) ? RedeployAlertSuppression.LONGEST : AlertInstance.PATIENCE);
     }
 
     private boolean isUpdating(Event event) {

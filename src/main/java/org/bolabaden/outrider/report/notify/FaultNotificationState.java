@@ -16,7 +16,12 @@ import org.bolabaden.outrider.support.observe.Event;
  * @param alarm the part of the verdict that it is; empty if events begin and end it
  */
 record FaultNotificationState(
-        Event event, Instant since, Optional<Instant> told, Optional<End> end, boolean worse, Optional<AlertInstance> alarm) {
+        Event event,
+        Instant since,
+        Optional<Instant> told,
+        Optional<End> end,
+        boolean worse,
+        Optional<AlertInstance> alarm) {
     /** How a fault ended. */
     record End(Instant at, Optional<String> reason, boolean forgotten) {}
 

@@ -16,9 +16,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.support.observe.PrometheusLabelSet;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.MetricsWriter.MetricType;
+import org.bolabaden.outrider.support.observe.PrometheusLabelSet;
 
 /** Collects the metric families that a source writes, as OTLP data. */
 final class OtlpMetricsCollector implements MetricsWriter {

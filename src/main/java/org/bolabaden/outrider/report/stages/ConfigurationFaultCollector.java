@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
-import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
+import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
 import org.bolabaden.outrider.config.distribution.RegistrySyncStatus;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.load.warnings.ApiListenAddressWarning;
@@ -97,7 +97,7 @@ final class ConfigurationFaultCollector {
                 .forEach(output -> ProxyConfigFaults.of(output, stages).ifPresent(found.causes::add));
         if (stages.settings().haproxy().socket().isPresent()
                 && stages.actual().isEmpty()
-                && stages.haproxy().filter(HaproxyStage::isSilent).isEmpty()) {
+                && stages.haproxy().filter(HaproxySyncStage::isSilent).isEmpty()) {
             found.causes.add(StartupAndMaintenanceDiagnostics.waiting(
                     VerdictInput.HAPROXY,
                     "HAProxy has not answered yet",

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
+import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
 import org.bolabaden.outrider.apply.haproxy.sync.ManagedAndUnmatchedServices;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -34,7 +34,7 @@ record HaproxyDrainPrecheck(SidecarComponents stages) {
                 .filter(covered::contains)
                 .toList();
         boolean cutOff = stages.settings().templates().isEmpty()
-                && stages.haproxy().filter(HaproxyStage::takesNoCommands).isPresent();
+                && stages.haproxy().filter(HaproxySyncStage::takesNoCommands).isPresent();
         if (stages.settings().haproxy().observed()) {
             warnings.accept("Outrider only observes HAProxy, so the drain moves no traffic on this node.");
         }
@@ -84,6 +84,6 @@ record HaproxyDrainPrecheck(SidecarComponents stages) {
     }
 
     private ManagedAndUnmatchedServices steering() {
-        return stages.haproxy().map(HaproxyStage::steering).orElse(ManagedAndUnmatchedServices.NONE);
+        return stages.haproxy().map(HaproxySyncStage::steering).orElse(ManagedAndUnmatchedServices.NONE);
     }
 }

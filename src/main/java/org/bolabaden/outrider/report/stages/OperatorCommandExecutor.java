@@ -156,8 +156,10 @@ public record OperatorCommandExecutor(SidecarComponents stages, Consumer<Boolean
      * @return true if the target was drained
      */
     public boolean undrain(DrainTarget target) {
-        Map<ServiceName, MaintenancePageSettings> closures = stages.drains().inForce().closures();
-        MaintenancePageSettings ended = target instanceof DrainTarget.OfService named ? closures.get(named.service()) : null;
+        Map<ServiceName, MaintenancePageSettings> closures =
+                stages.drains().inForce().closures();
+        MaintenancePageSettings ended =
+                target instanceof DrainTarget.OfService named ? closures.get(named.service()) : null;
         boolean was = stages.drains().remove(target);
         if (was) {
             closures.forEach((service, closure) -> {

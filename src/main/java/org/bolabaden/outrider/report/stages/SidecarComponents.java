@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderService;
 import org.bolabaden.outrider.apply.certificates.CertificateStage;
 import org.bolabaden.outrider.apply.dns.update.DnsRecordsStage;
-import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
+import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
 import org.bolabaden.outrider.apply.haproxy.sessions.BackendSessionCounter;
 import org.bolabaden.outrider.apply.haproxy.sessions.DrainingSessionsCounter;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
@@ -39,8 +39,8 @@ import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
-import org.bolabaden.outrider.health.drain.DrainStage;
-import org.bolabaden.outrider.health.outliers.OutlierStage;
+import org.bolabaden.outrider.health.drain.DrainManager;
+import org.bolabaden.outrider.health.outliers.OutlierDetectionStage;
 import org.bolabaden.outrider.health.probe.RecentCheckDurations;
 import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
@@ -50,8 +50,8 @@ import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlannerThread;
-import org.bolabaden.outrider.report.frontdoor.ProxyCertificateInventory;
-import org.bolabaden.outrider.report.frontdoor.RouteAndCertificateCheckStage;
+import org.bolabaden.outrider.report.siteprobes.ProxyCertificateInventory;
+import org.bolabaden.outrider.report.siteprobes.RouteAndCertificateCheckStage;
 import org.bolabaden.outrider.report.history.HistoryRecordingStage;
 import org.bolabaden.outrider.report.otlp.BackgroundOtlpExporter;
 import org.bolabaden.outrider.report.traffic.RequestCounter;
@@ -89,19 +89,19 @@ public record SidecarComponents(
         CertificateStage certificates,
         CertificateOrderService orderer,
         ProxyCertificateInventory edgeCertificates,
-        DrainStage drains,
+        DrainManager drains,
         DnsRecordsStage records,
         PlannerThread planner,
         LatestPlan planned,
         RouterAndCertificateWriter proxyFiles,
         ConfigFileUpdateLoop outputs,
-        Optional<HaproxyStage> haproxy,
+        Optional<HaproxySyncStage> haproxy,
         PolledTraefikRouterPlanProvider traefik,
         TraefikMetricsExporter traefikMetrics,
         TraefikDrainProgress traefikSessions,
         RequestCounter requests,
         ServicesMissingFromProxies unrendered,
-        OutlierStage outliers,
+        OutlierDetectionStage outliers,
         RouteAndCertificateCheckStage frontDoor,
         HistoryRecordingStage history,
         StatusEvaluationStage verdict,
@@ -137,12 +137,12 @@ public record SidecarComponents(
 
     /** Returns which backends really get new sessions. */
     public BackendsReceivingTraffic proxies() {
-        return haproxy.map(HaproxyStage::proxies).orElse(BackendsReceivingTraffic.SILENT);
+        return haproxy.map(HaproxySyncStage::proxies).orElse(BackendsReceivingTraffic.SILENT);
     }
 
     /** Returns HAProxy's state as last read; empty if it does not answer, or there is no HAProxy. */
     public Optional<ActualState> actual() {
-        return haproxy.flatMap(HaproxyStage::actual);
+        return haproxy.flatMap(HaproxySyncStage::actual);
     }
 
     /**
@@ -179,7 +179,7 @@ public record SidecarComponents(
     /** Returns this node's proxies that seem dead, by name, each with the reason. */
     public Map<String, String> deadProxies() {
         Map<String, String> dead = new HashMap<>();
-        haproxy.flatMap(HaproxyStage::death).ifPresent(why -> dead.put(VerdictInput.HAPROXY, why));
+        haproxy.flatMap(HaproxySyncStage::death).ifPresent(why -> dead.put(VerdictInput.HAPROXY, why));
         traefik.silence().ifPresent(why -> dead.put(VerdictInput.TRAEFIK, why));
         return dead;
     }

@@ -115,7 +115,8 @@ record SiteDrain(SidecarComponents stages, Service site) {
 
     private Drain close(Service service, DrainRequest request) {
         return stages.drains()
-                .closeSite(service.name(), request, MaintenancePageSettings.of(service, site.name(), request.message()));
+                .closeSite(
+                        service.name(), request, MaintenancePageSettings.of(service, site.name(), request.message()));
     }
 
     /** Returns the services that share a container with that one, or a service in an owner's Traefik. */

@@ -18,8 +18,8 @@ import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
-import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.NestedServiceServerFinder;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainId;
@@ -78,7 +78,8 @@ public final class TraefikDrainProgress {
     }
 
     /** A stream may outlast another drain, since its client reconnects to another copy. At a closed site it would go on writing. */
-    private long streams(SidecarComponents stages, BackendId id, Drained backend, List<TcpConnectionIdleTimes> connections) {
+    private long streams(
+            SidecarComponents stages, BackendId id, Drained backend, List<TcpConnectionIdleTimes> connections) {
         List<TcpConnectionIdleTimes> own = connections.stream()
                 .filter(one -> backend.addresses().containsKey(one.server()))
                 .toList();
@@ -188,7 +189,8 @@ public final class TraefikDrainProgress {
     }
 
     private static Stream<URI> servers(Stream<Router> routers, TraefikConfig traefik) {
-        NestedServiceServerFinder services = new NestedServiceServerFinder(traefik.http().services());
+        NestedServiceServerFinder services =
+                new NestedServiceServerFinder(traefik.http().services());
         return routers.flatMap(router -> services.servers(router.service()).stream());
     }
 

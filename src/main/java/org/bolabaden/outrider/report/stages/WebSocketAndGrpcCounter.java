@@ -65,7 +65,8 @@ record WebSocketAndGrpcCounter(TraefikConfig traefik, TraefikMetricsExporter met
     }
 
     private boolean haveAllEnded(List<TcpConnectionIdleTimes> connections) {
-        NestedServiceServerFinder tree = new NestedServiceServerFinder(traefik.http().services());
+        NestedServiceServerFinder tree =
+                new NestedServiceServerFinder(traefik.http().services());
         Set<InetSocketAddress> servers =
                 connections.stream().map(TcpConnectionIdleTimes::server).collect(Collectors.toSet());
         Set<String> services = tree.services().keySet().stream()

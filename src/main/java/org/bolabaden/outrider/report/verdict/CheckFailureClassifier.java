@@ -26,14 +26,11 @@ public final class CheckFailureClassifier {
             return Optional.of(NonBackendCheckFailure.UNREADABLE_FILE);
         }
         if (why.kind().equals(FailureReason.Kind.DNS)) {
-            return node && !why.isForbidden()
-                    ? Optional.of(NonBackendCheckFailure.UNRESOLVED_NAME)
-                    : Optional.empty();
+            return node && !why.isForbidden() ? Optional.of(NonBackendCheckFailure.UNRESOLVED_NAME) : Optional.empty();
         }
         return switch (why.kind().equals(FailureReason.Kind.TLS) ? why.detail() : "") {
             case "untrusted" -> Optional.of(NonBackendCheckFailure.UNTRUSTED_CERTIFICATE);
-            case "expired", "expires_soon", "not_yet_valid" ->
-                Optional.of(NonBackendCheckFailure.OUTDATED_CERTIFICATE);
+            case "expired", "expires_soon", "not_yet_valid" -> Optional.of(NonBackendCheckFailure.OUTDATED_CERTIFICATE);
             case "name_mismatch" -> Optional.of(NonBackendCheckFailure.OTHER_NAME_IN_CERTIFICATE);
             default -> Optional.empty();
         };

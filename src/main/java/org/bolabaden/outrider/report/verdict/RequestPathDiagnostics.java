@@ -67,9 +67,7 @@ final class RequestPathDiagnostics {
         return switch (name.fault().step()) {
             case DNS, ROUTER -> false;
             case CERTIFICATE ->
-                backend.fault()
-                        .filter(NonBackendCheckFailure::isOfCertificate)
-                        .isPresent();
+                backend.fault().filter(NonBackendCheckFailure::isOfCertificate).isPresent();
             case HOP, CONTAINER -> name.node().equals(backend.node());
             case OWNER_ROUTER ->
                 name.node().equals(backend.node()) && name.fault().outage();

@@ -31,7 +31,8 @@ public final class RequestPathTracer {
      *
      * @param destination empty if the name has become no service
      */
-    public RequestPathTracer(NodeState state, Verdict verdict, String host, Optional<TracedServiceAndBackend> destination) {
+    public RequestPathTracer(
+            NodeState state, Verdict verdict, String host, Optional<TracedServiceAndBackend> destination) {
         this.state = state;
         this.host = host;
         this.destination = destination;

@@ -86,7 +86,8 @@ class DuplicateNodeNameResolverTest {
 
     @Test
     void aDrainedCloneWithdrawsItsOwnRecordAlone() {
-        zone.add(new ZoneRecord("2", WWW, InetAddress.ofLiteral("203.0.113.9"), 60, false, RecordOwnerComment.of("node2")));
+        zone.add(new ZoneRecord(
+                "2", WWW, InetAddress.ofLiteral("203.0.113.9"), 60, false, RecordOwnerComment.of("node2")));
         Machine original = new Machine("203.0.113.1");
         Machine clone = new Machine("203.0.113.2");
         original.look();

@@ -38,12 +38,17 @@ class RulesTest {
 
     @Test
     void aMarkIsReadAsItWasWrittenAndOtherCommentsAreNone() {
-        assertThat(RecordOwnerComment.read(RecordOwnerComment.of("node1").text())).isEqualTo(RecordOwnerComment.of("node1"));
-        assertThat(RecordOwnerComment.read(RecordOwnerComment.of("node1").leaving(true).text()))
+        assertThat(RecordOwnerComment.read(RecordOwnerComment.of("node1").text()))
+                .isEqualTo(RecordOwnerComment.of("node1"));
+        assertThat(RecordOwnerComment.read(
+                        RecordOwnerComment.of("node1").leaving(true).text()))
                 .isEqualTo(RecordOwnerComment.of("node1").leaving(true));
-        assertThat(RecordOwnerComment.read("outrider node=node1 by Ada").leaving(true).text())
+        assertThat(RecordOwnerComment.read("outrider node=node1 by Ada")
+                        .leaving(true)
+                        .text())
                 .isEqualTo("outrider node=node1 leaving by Ada");
-        assertThat(RecordOwnerComment.read("made by outrider node=node1").node()).isEmpty();
+        assertThat(RecordOwnerComment.read("made by outrider node=node1").node())
+                .isEmpty();
         assertThat(RecordOwnerComment.read("")).isEqualTo(RecordOwnerComment.NONE);
     }
 
@@ -75,11 +80,13 @@ class RulesTest {
     @Test
     void aRecordIsAnnouncedBeforeItGoesAndOnlyWhileAnotherStays() {
         ZoneRecord own = record("a", "203.0.113.1", RecordOwnerComment.of("node1"));
-        ZoneRecord leaving = record("a", "203.0.113.1", RecordOwnerComment.of("node1").leaving(true));
+        ZoneRecord leaving =
+                record("a", "203.0.113.1", RecordOwnerComment.of("node1").leaving(true));
         ZoneRecord other = record("b", "203.0.113.2", RecordOwnerComment.of("node2"));
         ZoneRecord otherLeaving =
                 record("b", "203.0.113.2", RecordOwnerComment.of("node2").leaving(true));
-        ZoneRecord smaller = record("c", "203.0.113.3", RecordOwnerComment.of("node0").leaving(true));
+        ZoneRecord smaller =
+                record("c", "203.0.113.3", RecordOwnerComment.of("node0").leaving(true));
 
         assertThat(plan(WITHDRAWN, false, own, other).changes().getFirst().purpose())
                 .isEqualTo(Purpose.ANNOUNCE);
@@ -127,7 +134,8 @@ class RulesTest {
         InetAddress other = InetAddress.ofLiteral("203.0.113.2");
         InetAddress six = InetAddress.ofLiteral("2001:db8::1");
 
-        assertThat(PublicIpQuorum.of(List.of(OURS, OURS, other), RecordType.A, 2)).contains(OURS);
+        assertThat(PublicIpQuorum.of(List.of(OURS, OURS, other), RecordType.A, 2))
+                .contains(OURS);
         assertThat(PublicIpQuorum.of(List.of(OURS, OURS, other, other), RecordType.A, 2))
                 .isEmpty();
         assertThat(PublicIpQuorum.of(List.of(OURS, other), RecordType.A, 2)).isEmpty();

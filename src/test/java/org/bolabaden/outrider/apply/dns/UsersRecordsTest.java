@@ -27,7 +27,12 @@ class UsersRecordsTest {
     private static ZoneRecord record(String address, int ttl, boolean proxied, String comment) {
         InetAddress ip = InetAddress.ofLiteral(address);
         return new ZoneRecord(
-                address, new RecordKey("example.org", RecordType.of(ip)), ip, ttl, proxied, RecordOwnerComment.read(comment));
+                address,
+                new RecordKey("example.org", RecordType.of(ip)),
+                ip,
+                ttl,
+                proxied,
+                RecordOwnerComment.read(comment));
     }
 
     private RecordSetPlan plan(DesiredRecord wish, ZoneRecord... observed) {

@@ -79,7 +79,12 @@ class ZonePlannerPropertyTest {
     void aNameThatWasAdoptedWithItsProxyNeverGetsAnOpenRecord(@ForAll("happenings") List<Happening> happenings) {
         SharedZone zone = new SharedZone()
                 .with(new ZoneRecord(
-                        "adopted", Fleet.KEY, Member.ip(1), 1, true, RecordOwnerComment.read("outrider node=node1 preserve")));
+                        "adopted",
+                        Fleet.KEY,
+                        Member.ip(1),
+                        1,
+                        true,
+                        RecordOwnerComment.read("outrider node=node1 preserve")));
         Fleet fleet = new Fleet(zone);
         NAMES.forEach(name -> fleet.join(name, NAMES.indexOf(name) + 1, false));
 

@@ -2,8 +2,8 @@ package org.bolabaden.outrider.apply.traefik;
 
 import java.util.Collection;
 import java.util.List;
-import org.bolabaden.outrider.apply.render.model.TraefikRouterPlanProvider;
 import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
+import org.bolabaden.outrider.apply.render.model.TraefikRouterPlanProvider;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;

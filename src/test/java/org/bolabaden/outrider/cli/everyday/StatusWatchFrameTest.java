@@ -85,7 +85,10 @@ class StatusWatchFrameTest {
     @Test
     void whenTheSidecarIsAwayTheAgeOfWhatIsShownIsTold() throws Exception {
         assertThat(status().lines(
-                                terminal(false), new AlternateScreen.Size(24, 80), "no sidecar answers", AT.plusSeconds(7)))
+                                terminal(false),
+                                new AlternateScreen.Size(24, 80),
+                                "no sidecar answers",
+                                AT.plusSeconds(7)))
                 .first()
                 .isEqualTo("status from 7 s ago: no sidecar answers");
     }

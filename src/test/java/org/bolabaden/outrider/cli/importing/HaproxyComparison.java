@@ -54,7 +54,8 @@ final class HaproxyComparison implements AutoCloseable {
     /** Adds the judgements of these requests. */
     void compare(String name, String template, List<HaproxyRequest> requests, Judgements judgements) throws Exception {
         String file = BLANK.matcher(template).replaceAll(blank -> filled(blank.group(1), blank.group(2)));
-        String imported = ClassifiedImportFilesTest.imported(Path.of("haproxy.cfg"), file.getBytes(StandardCharsets.UTF_8));
+        String imported =
+                ClassifiedImportFilesTest.imported(Path.of("haproxy.cfg"), file.getBytes(StandardCharsets.UTF_8));
         String setUp = name + "\n" + file + imported;
         List<Seen> originals;
         List<Seen> byHttps;

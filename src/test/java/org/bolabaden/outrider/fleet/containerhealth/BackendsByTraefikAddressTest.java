@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /** What the greetings of an edge mean for the containers behind it. */
 class BackendsByTraefikAddressTest {
-    private static final ConsecutiveProbeFailures PASSED = ConsecutiveProbeFailures.NONE.after(result(Optional.empty()));
+    private static final ConsecutiveProbeFailures PASSED =
+            ConsecutiveProbeFailures.NONE.after(result(Optional.empty()));
 
     private final TraefikProbeRateLimiter budget = new TraefikProbeRateLimiter(() -> 0);
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.services.ContainerServices;
 import org.bolabaden.outrider.health.probe.FailureReason;
@@ -28,8 +28,8 @@ class LocalContainerPortStatesTest {
     private Instant now = Instant.EPOCH;
 
     private void given(boolean login, boolean mayWake, Endpoint... ports) {
-        LocalRouteContainer container =
-                new LocalRouteContainer(LocalRouteContainer.Kind.SERVERS, List.of(ports), login, mayWake);
+        RouteUpstreamContainer container =
+                new RouteUpstreamContainer(RouteUpstreamContainer.Kind.SERVERS, List.of(ports), login, mayWake);
         name = new DiscoveredBackend(
                 TestBackends.local("shop", "node1", 443)
                         .with(ContainerServices.check(checked, NodeSettings.HealthChecks.DEFAULT.schedule())),

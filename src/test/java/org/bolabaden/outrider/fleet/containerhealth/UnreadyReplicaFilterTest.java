@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
-import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition.Kind;
@@ -47,8 +47,8 @@ class UnreadyReplicaFilterTest {
     }
 
     private void follow() {
-        LocalRouteContainer own = new LocalRouteContainer(
-                LocalRouteContainer.Kind.SERVERS,
+        RouteUpstreamContainer own = new RouteUpstreamContainer(
+                RouteUpstreamContainer.Kind.SERVERS,
                 List.copyOf(ports.keySet()),
                 false,
                 false,
@@ -84,7 +84,10 @@ class UnreadyReplicaFilterTest {
     }
 
     private void port(Endpoint port, boolean open) {
-        ports.put(port, ports.getOrDefault(port, ConsecutiveProbeFailures.NONE).after(result(open, FailureReason.Kind.REFUSED, 0)));
+        ports.put(
+                port,
+                ports.getOrDefault(port, ConsecutiveProbeFailures.NONE)
+                        .after(result(open, FailureReason.Kind.REFUSED, 0)));
         follow();
     }
 

@@ -151,7 +151,8 @@ class GoneServicesTest {
 
         void restart() throws Exception {
             Path state = Files.createTempDirectory(directory, "state");
-            FleetGoneServiceNotices saved = last.discovered().orElseThrow().saved().gone();
+            FleetGoneServiceNotices saved =
+                    last.discovered().orElseThrow().saved().gone();
             GoneServicesFile.write(state, saved);
             assertThat(GoneServicesFile.read(state)).isEqualTo(saved);
             last = node.restarted(last, now).unread().decides(now);
@@ -396,8 +397,8 @@ class GoneServicesTest {
     void anOwnerOfAnEarlierReleaseSaysNothingSoItsNameIsForgottenAfterTenMinutes() throws Exception {
         owner.up = false;
         AdvertisedRoute stopped = Offers.route("shop.example.org").gone(now);
-        other.node.hears(
-                new LocalRoutingReport(Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), HostOwnershipTimestampReport.NONE));
+        other.node.hears(new LocalRoutingReport(
+                Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), HostOwnershipTimestampReport.NONE));
         after(Duration.ofMinutes(9));
         assertThat(other.down()).containsExactly("shop.example.org");
 
@@ -421,7 +422,8 @@ class GoneServicesTest {
         Plan ofProxies = new Plan(1, planned.services(), planned.forwarding(), other.last.planned());
 
         assertThat(ofProxies.services()).containsOnlyKeys(new ServiceName("blog.example.org"));
-        assertThat(ExpectedServicesCalculator.of(ofProxies).services()).containsOnlyKeys(new ServiceName("shop.example.org"));
+        assertThat(ExpectedServicesCalculator.of(ofProxies).services())
+                .containsOnlyKeys(new ServiceName("shop.example.org"));
     }
 
     @Test

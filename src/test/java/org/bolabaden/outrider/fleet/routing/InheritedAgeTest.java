@@ -40,7 +40,8 @@ class InheritedAgeTest {
                 Offers.route("shop.example.org", RULE, "open@docker", 8080, NOW.plusSeconds(60), RULE.length());
         DecidingNode node1 = new DecidingNode(HERE, directory, NOW);
         node1.reads(guarded("shop")).decides(NOW);
-        node1.hears(new LocalRoutingReport(Optional.of(Offers.at("10.8.0.2", rival)), List.of(), HostOwnershipTimestampReport.NONE));
+        node1.hears(new LocalRoutingReport(
+                Optional.of(Offers.at("10.8.0.2", rival)), List.of(), HostOwnershipTimestampReport.NONE));
 
         for (int minute = 2; minute < 20; minute++) {
             RoutingDecision decided = node1.reads(guarded("store")).decides(NOW.plusSeconds(60L * minute));

@@ -28,7 +28,8 @@ class LostStateTest {
 
     private static final Instant YESTERDAY = NOW.minusSeconds(86_400);
     private static final Instant AN_HOUR_AGO = NOW.minusSeconds(3_600);
-    private static final HostOwnershipTimestampReport JUST_BEGUN = new HostOwnershipTimestampReport(Optional.of(NOW), List.of());
+    private static final HostOwnershipTimestampReport JUST_BEGUN =
+            new HostOwnershipTimestampReport(Optional.of(NOW), List.of());
     private static final LocalRoutingReport NOTHING_YET =
             new LocalRoutingReport(Optional.empty(), List.of(), JUST_BEGUN);
 
@@ -81,7 +82,8 @@ class LostStateTest {
     void aNodeThatHasKeptItsStateIsBelieved() {
         node2.hears(ledger(YESTERDAY, HostOwnershipTimestampReport.NONE)).decides(NOW);
 
-        assertThat(ledgerSince(node2.hears(ledger(NOW, HostOwnershipTimestampReport.NONE)).decides(NOW)))
+        assertThat(ledgerSince(node2.hears(ledger(NOW, HostOwnershipTimestampReport.NONE))
+                        .decides(NOW)))
                 .contains(NOW);
     }
 
@@ -91,7 +93,8 @@ class LostStateTest {
         node2.hears(ledger(YESTERDAY, HostOwnershipTimestampReport.NONE)).decides(NOW);
         node2.hears(NOTHING_YET).decides(NOW);
 
-        assertThat(ledgerSince(node2.hears(ledger(later, HostOwnershipTimestampReport.NONE)).decides(later)))
+        assertThat(ledgerSince(node2.hears(ledger(later, HostOwnershipTimestampReport.NONE))
+                        .decides(later)))
                 .contains(later);
     }
 
@@ -118,8 +121,8 @@ class LostStateTest {
     void aStoppedOwnerWithAGuardStillCompetesByItsAge() {
         AdvertisedRoute guarded = Offers.allowing(Offers.route("ledger.example.org"), "10.0.0.0/8");
         AdvertisedRoute stopped = guarded.since(YESTERDAY).gone(NOW);
-        LocalRoutingReport node1 =
-                new LocalRoutingReport(Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), HostOwnershipTimestampReport.NONE);
+        LocalRoutingReport node1 = new LocalRoutingReport(
+                Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), HostOwnershipTimestampReport.NONE);
 
         assertThat(node2.hears(node1).decides(NOW).report().ages().remembered())
                 .extracting(HostNameOwnershipTimestamp::since)
@@ -143,8 +146,8 @@ class LostStateTest {
 
     @Test
     void aNodeWithoutStateTakesWhatAnEarlierReleaseRemembers() throws Exception {
-        HostOwnershipTimestampReport told =
-                new HostOwnershipTimestampReport(Optional.empty(), List.of(new HostNameOwnershipTimestamp(HERE, SITE.key(), YESTERDAY)));
+        HostOwnershipTimestampReport told = new HostOwnershipTimestampReport(
+                Optional.empty(), List.of(new HostNameOwnershipTimestamp(HERE, SITE.key(), YESTERDAY)));
         DecidingNode node1 =
                 new DecidingNode(HERE, directory, NOW).besideEarlierRelease().runs(SITE);
 
@@ -158,8 +161,8 @@ class LostStateTest {
 
     @Test
     void noAgeIsToldForAPort() {
-        LocalRoutingReport node1 =
-                new LocalRoutingReport(Optional.empty(), List.of(db("shop", YESTERDAY)), HostOwnershipTimestampReport.NONE);
+        LocalRoutingReport node1 = new LocalRoutingReport(
+                Optional.empty(), List.of(db("shop", YESTERDAY)), HostOwnershipTimestampReport.NONE);
 
         assertThat(node2.runs(db("blog", AN_HOUR_AGO))
                         .hears(node1)

@@ -11,17 +11,17 @@ import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
-/** The real {@link OutlierStage} beside a HAProxy, without its thread. */
-public record SimulatedOutliers(OutlierStage stage) {
+/** The real {@link OutlierDetectionStage} beside a HAProxy, without its thread. */
+public record SimulatedOutliers(OutlierDetectionStage stage) {
     public static SimulatedOutliers of(
             Supplier<BackendsInRotation> plan,
             HealthTracker health,
             Supplier<Map<BackendId, ResponseCounts>> counts,
-            OutlierStage.Prober prober,
+            OutlierDetectionStage.Prober prober,
             Runnable replan,
             EventSink events) {
-        return new SimulatedOutliers(new OutlierStage(
-                new OutlierStage.Inputs(
+        return new SimulatedOutliers(new OutlierDetectionStage(
+                new OutlierDetectionStage.Inputs(
                         plan,
                         health,
                         _ -> PoolBalancingConfig.BY_REGISTRY,

@@ -18,8 +18,9 @@ class RedisDataLossDetectorTest {
     private final RedisDataLossDetector watch = new RedisDataLossDetector();
 
     private List<String> look(String runId, long keys, boolean appendOnly, Optional<Boolean> snapshots) {
-        PrimarySettingsAndState facts =
-                PrimarySettingsAndState.NONE.withSnapshots(snapshots).withInfo(new RedisInfoReply(runId, keys, appendOnly));
+        PrimarySettingsAndState facts = PrimarySettingsAndState.NONE
+                .withSnapshots(snapshots)
+                .withInfo(new RedisInfoReply(runId, keys, appendOnly));
         return watch
                 .look(
                         new PrimaryTracker.Snapshot(Map.of(SERVICE, scene.follower())),

@@ -134,7 +134,8 @@ class WeightControllerTest {
                 0);
     }
 
-    private static Map<BackendId, ReducedWeight> afterAMinute(WeightController.Rules rules, ServerTrafficSample... eachSecond) {
+    private static Map<BackendId, ReducedWeight> afterAMinute(
+            WeightController.Rules rules, ServerTrafficSample... eachSecond) {
         WeightController controller = new WeightController();
         return Stream.generate(() -> controller.step(
                         List.of(eachSecond),

@@ -283,7 +283,8 @@ class HistoryRecordingStageTest {
     void aFaultThatAnUpdateWouldCauseIsAnIncidentOnlyIfItLasts() {
         Instant began = Instant.EPOCH;
         List<Cause> copy = List.of(Cause.ofService(CauseKind.BACKEND, "shop", "a copy is down", "", "", began));
-        RedeployAlertSuppression grace = new RedeployAlertSuppression(Set.of("shop"), Set.of("shop"), Set.of("backend shop"));
+        RedeployAlertSuppression grace =
+                new RedeployAlertSuppression(Set.of("shop"), Set.of("shop"), Set.of("backend shop"));
         OpenIncidents open = new OpenIncidents(List.of(), began, began);
 
         open.see(copy, grace, began);

@@ -318,7 +318,8 @@ class VerdictMessagesTest {
         VerdictInput facts =
                 facts(birch, List.of(), twin("shop", onAlder, shopOnBirch), twin("wiki", onAlder, wikiOnBirch));
         Verdict verdict = Verdict.of(facts);
-        return verdict.allowing(RedeployAlertSuppression.of(facts, verdict, Set.of("shop", "wiki"), Set.of("shop", "wiki")));
+        return verdict.allowing(
+                RedeployAlertSuppression.of(facts, verdict, Set.of("shop", "wiki"), Set.of("shop", "wiki")));
     }
 
     private static VerdictInput.OfService twin(String name, boolean onAlder, boolean onBirch) {

@@ -126,7 +126,13 @@ class OverallStatusEvaluatorTest {
                 Map.of(),
                 PLAN.forwarding(),
                 new PlannedRouting(
-                        names, List.of(), List.of(), PlannedRouterCaAndDrainFiles.NONE, false, false, GoneServices.NONE));
+                        names,
+                        List.of(),
+                        List.of(),
+                        PlannedRouterCaAndDrainFiles.NONE,
+                        false,
+                        false,
+                        GoneServices.NONE));
 
         Verdict verdict = judge(state(plan, way("on.alder", Result.FAILED)));
 

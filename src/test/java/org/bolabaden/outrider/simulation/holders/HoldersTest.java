@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
 import org.bolabaden.outrider.fleet.gone.MissingServiceNotice;
 import org.bolabaden.outrider.fleet.gone.StoredRouteClaimKey;
-import org.bolabaden.outrider.fleet.holder.StoredRouteHolders;
+import org.bolabaden.outrider.fleet.election.StoredRouteHolders;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.support.cause.Cause;

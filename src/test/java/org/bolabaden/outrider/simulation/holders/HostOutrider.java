@@ -32,11 +32,11 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
-import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
-import org.bolabaden.outrider.fleet.holder.PeerElectionReports;
-import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
-import org.bolabaden.outrider.fleet.holder.StoredRouteHolders;
-import org.bolabaden.outrider.fleet.holder.RouteHolderRecord;
+import org.bolabaden.outrider.fleet.election.ActiveCopyEligibility;
+import org.bolabaden.outrider.fleet.election.PeerElectionReports;
+import org.bolabaden.outrider.fleet.election.RouteHolderElectionReport;
+import org.bolabaden.outrider.fleet.election.RouteHolderRecord;
+import org.bolabaden.outrider.fleet.election.StoredRouteHolders;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
@@ -188,7 +188,8 @@ final class HostOutrider {
     }
 
     private Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked() {
-        return ActiveCopyEligibilityEvaluator.of(last, id -> Optional.ofNullable(verdicts.get(id)), host.drains(), host.now());
+        return ActiveCopyEligibilityEvaluator.of(
+                last, id -> Optional.ofNullable(verdicts.get(id)), host.drains(), host.now());
     }
 
     private boolean decide() {

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
+import org.bolabaden.outrider.fleet.election.ActiveCopyEligibility;
 import org.bolabaden.outrider.fleet.routing.ActiveCopyEligibilityEvaluator;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;

@@ -28,10 +28,10 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedSta
 import org.bolabaden.outrider.fleet.discovery.passthrough.UnleasedRouters;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
-import org.bolabaden.outrider.fleet.holder.ActiveCopyEligibility;
-import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
-import org.bolabaden.outrider.fleet.holder.PeerElectionReports;
-import org.bolabaden.outrider.fleet.holder.RouteHolderElectionReport;
+import org.bolabaden.outrider.fleet.election.ActiveCopyEligibility;
+import org.bolabaden.outrider.fleet.election.HostClaimPrecedence;
+import org.bolabaden.outrider.fleet.election.PeerElectionReports;
+import org.bolabaden.outrider.fleet.election.RouteHolderElectionReport;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
@@ -81,7 +81,8 @@ final class SimulatedSources {
         this.answering = fleet.peersOf(machine).stream().map(peer -> peer.name).toList();
         this.dead = machine.state.routing.owners().dead();
         this.ports = new PassthroughPortProber.Results(machine.state.leases.proven(), Set.of());
-        this.unleased = UnleasedRouters.atStart(machine.state.leases.leases(), machine.written.passesTo().isPresent());
+        this.unleased = UnleasedRouters.atStart(
+                machine.state.leases.leases(), machine.written.passesTo().isPresent());
     }
 
     FleetRoutingInput facts(Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked) {
@@ -184,7 +185,8 @@ final class SimulatedSources {
             unleased = machine.inTraefik().passesTo().isPresent() ? UnleasedRouters.PRESENT : UnleasedRouters.NONE;
             return true;
         }
-        if (unleased == UnleasedRouters.NONE && machine.state.leases.leases().ending().isEmpty()) {
+        if (unleased == UnleasedRouters.NONE
+                && machine.state.leases.leases().ending().isEmpty()) {
             return false;
         }
         List<Object> before = List.of(loaded, unleased);

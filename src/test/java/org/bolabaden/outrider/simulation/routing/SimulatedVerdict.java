@@ -23,7 +23,7 @@ import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.frontdoor.SimulatedWays;
+import org.bolabaden.outrider.report.siteprobes.SimulatedWays;
 import org.bolabaden.outrider.report.verdict.DiagnosticFindings;
 import org.bolabaden.outrider.report.verdict.LocalProxyObservations;
 import org.bolabaden.outrider.report.verdict.NodeState;

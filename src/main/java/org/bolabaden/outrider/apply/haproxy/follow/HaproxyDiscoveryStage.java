@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
+import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.config.registry.Configuration;
@@ -29,7 +29,7 @@ public final class HaproxyDiscoveryStage implements Stage, DiagnosticsProvider {
     private static final Duration PACE = Duration.ofMillis(250);
 
     private final HaproxyBackendDiscovery source;
-    private final HaproxyStage haproxy;
+    private final HaproxySyncStage haproxy;
     private final Followers followers;
     private final PeriodicWorker worker;
 
@@ -47,7 +47,7 @@ public final class HaproxyDiscoveryStage implements Stage, DiagnosticsProvider {
     public record Followers(Consumer<ActualState> services, Consumer<Map<BackendId, HaproxyServerReport>> reports) {}
 
     public HaproxyDiscoveryStage(
-            HaproxyBackendDiscovery source, HaproxyStage haproxy, Followers followers, EventSink events) {
+            HaproxyBackendDiscovery source, HaproxySyncStage haproxy, Followers followers, EventSink events) {
         this.source = source;
         this.haproxy = haproxy;
         this.followers = followers;

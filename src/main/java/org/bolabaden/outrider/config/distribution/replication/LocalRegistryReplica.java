@@ -104,7 +104,8 @@ public final class LocalRegistryReplica {
     }
 
     private static Map<String, RegistryFileReadPermission> fewest(
-            Set<String> names, Map<String, RegistryFileReadPermission> known, NodeSettings settings) throws IOException {
+            Set<String> names, Map<String, RegistryFileReadPermission> known, NodeSettings settings)
+            throws IOException {
         Map<String, RegistryFileReadPermission> now = new TreeMap<>();
         for (String name : names) {
             now.put(

@@ -35,7 +35,8 @@ enum RegistryFileReadPermission implements LowerCaseEnum {
         try {
             Path file = base.resolve(name).toRealPath();
             Path top = base.toRealPath();
-            RegistryFileReadPermission readers = by(file, PosixFilePermission.OTHERS_READ, PosixFilePermission.GROUP_READ);
+            RegistryFileReadPermission readers =
+                    by(file, PosixFilePermission.OTHERS_READ, PosixFilePermission.GROUP_READ);
             for (Path above = file.getParent(); above != null; above = above.getParent()) {
                 RegistryFileReadPermission passing =
                         by(above, PosixFilePermission.OTHERS_EXECUTE, PosixFilePermission.GROUP_EXECUTE);

@@ -35,7 +35,8 @@ record RegistryVersionWriter(Path base) {
             // may read it.
             RegistryFileReadPermission readers = next.readers()
                     .getOrDefault(
-                            name, present == null ? RegistryFileReadPermission.GROUP : RegistryFileReadPermission.EVERYBODY);
+                            name,
+                            present == null ? RegistryFileReadPermission.GROUP : RegistryFileReadPermission.EVERYBODY);
             if (Arrays.equals(present, wanted)) {
                 close(name, readers);
                 continue;
@@ -70,8 +71,8 @@ record RegistryVersionWriter(Path base) {
      * Writes a conflict copy. It is named as Syncthing does, so that no include matches it and {@code status} and
      * {@code lint} report it.
      */
-    private static Path keepBeside(Path file, byte[] content, RegistryVersion edition, RegistryFileReadPermission readers)
-            throws IOException {
+    private static Path keepBeside(
+            Path file, byte[] content, RegistryVersion edition, RegistryFileReadPermission readers) throws IOException {
         String name = String.valueOf(file.getFileName());
         int dot = name.lastIndexOf('.') > 0 ? name.lastIndexOf('.') : name.length();
         for (int count = 1; ; count++) {

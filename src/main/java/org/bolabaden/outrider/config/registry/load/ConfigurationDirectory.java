@@ -16,15 +16,14 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.RegistryLoader.Origin;
 import org.bolabaden.outrider.config.registry.load.services.RegistryAssembler;
 import org.bolabaden.outrider.config.registry.load.services.SyncTempFileMatcher;
-import org.bolabaden.outrider.config.registry.load.settings.ServicesYamlSyncSchema;
 import org.bolabaden.outrider.config.registry.load.settings.NodeSettingsSchema;
+import org.bolabaden.outrider.config.registry.load.settings.ServicesYamlSyncSchema;
 import org.bolabaden.outrider.config.registry.load.settings.TemplateOutputPathValidator;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
 import org.bolabaden.outrider.config.registry.settings.ServicesYamlPermissionCheck;
+import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 import org.bolabaden.outrider.config.registry.yaml.EnvironmentOverlay;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FileDecodeSettings;
@@ -33,6 +32,7 @@ import org.bolabaden.outrider.config.registry.yaml.NonConfigFileDetector;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
+import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 
@@ -270,7 +270,8 @@ public final class ConfigurationDirectory {
                 .decode(
                         new EnvironmentOverlay(environment).over(written, NodeSettingsSchema.FORM),
                         new YamlDecodeCursor(mistakes, ownFile()))
-                .or(() -> NodeSettingsSchema.FORM.decode(nothing, new YamlDecodeCursor(new ErrorCollector(), ownFile())))
+                .or(() ->
+                        NodeSettingsSchema.FORM.decode(nothing, new YamlDecodeCursor(new ErrorCollector(), ownFile())))
                 .orElseThrow(() -> new IllegalStateException("an empty watcher.yaml means the defaults"));
     }
 

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
-import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FileDecodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
+import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 
 /** Makes a check of the keys that {@code check:} has in services.yaml. */

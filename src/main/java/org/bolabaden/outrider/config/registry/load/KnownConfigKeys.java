@@ -5,8 +5,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
-import org.bolabaden.outrider.config.registry.load.settings.ServicesYamlSyncSchema;
 import org.bolabaden.outrider.config.registry.load.settings.NodeSettingsSchema;
+import org.bolabaden.outrider.config.registry.load.settings.ServicesYamlSyncSchema;
 
 /**
  * The names of all keys in Outrider's configuration files. An error message may quote such a name from a broken line,

@@ -16,13 +16,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.load.services.DecodedServicesYamlFile;
 import org.bolabaden.outrider.config.registry.load.services.IncludePattern;
 import org.bolabaden.outrider.config.registry.load.services.ParsedServicesCache;
-import org.bolabaden.outrider.config.registry.load.services.DecodedServicesYamlFile;
 import org.bolabaden.outrider.config.registry.load.services.RegistryAssembler;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
 import org.bolabaden.outrider.config.registry.settings.ServicesYamlPermissionCheck;
-import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FileDecodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
@@ -31,6 +30,7 @@ import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
+import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
@@ -144,7 +144,8 @@ public final class RegistryLoader {
         return bytes > MAX_MIB << 20 || values > MAX_VALUES;
     }
 
-    private Optional<DecodedServicesYamlFile> decode(SourceFile source, FixedKeyMappingSchema<DecodedServicesYamlFile> form, boolean included) {
+    private Optional<DecodedServicesYamlFile> decode(
+            SourceFile source, FixedKeyMappingSchema<DecodedServicesYamlFile> form, boolean included) {
         ErrorCollector own = new ErrorCollector();
         Optional<ParsedServicesCache.Shortened> text = source.text(own).map(earlier.of(source.path())::shorten);
         Optional<Yaml> tree = text.flatMap(some -> new YamlReader(own, context.keys()).parse(source, some.text()));

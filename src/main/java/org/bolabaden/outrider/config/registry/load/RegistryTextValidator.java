@@ -5,10 +5,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
-import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FileDecodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
+import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 
 /** Checks a text for services.yaml that is in no file yet. */

@@ -36,7 +36,12 @@ public record NodeForwardingConfig(
 
     /** The forwarding settings of a node without discovery: no listener, no refused routes and no peers. */
     public static final NodeForwardingConfig NONE = new NodeForwardingConfig(
-            Optional.empty(), List.of(), List.of(), "", TraefikEntryPointNames.UNKNOWN, TrustedNodeToNodeRequestSecrets.NONE);
+            Optional.empty(),
+            List.of(),
+            List.of(),
+            "",
+            TraefikEntryPointNames.UNKNOWN,
+            TrustedNodeToNodeRequestSecrets.NONE);
 
     public NodeForwardingConfig {
         closed = List.copyOf(closed);

@@ -13,8 +13,7 @@ import java.util.Optional;
  */
 public record ServicesYamlSyncSettings(Method method, Optional<Git> git) {
     /** No distribution: another program delivers the files, and writes each one in a single step. */
-    public static final ServicesYamlSyncSettings NONE =
-            new ServicesYamlSyncSettings(Method.NONE, Optional.empty());
+    public static final ServicesYamlSyncSettings NONE = new ServicesYamlSyncSettings(Method.NONE, Optional.empty());
 
     /** The methods by which the registry gets to a node. */
     public enum Method {

@@ -11,7 +11,10 @@ public final class DecodedMapping extends DecodedValueLookup {
     private final YamlDecodeCursor where;
 
     private DecodedMapping(
-            Yaml.Mapping mapping, YamlDecodeCursor where, Map<String, ValueWithPosition<?>> values, Set<String> present) {
+            Yaml.Mapping mapping,
+            YamlDecodeCursor where,
+            Map<String, ValueWithPosition<?>> values,
+            Set<String> present) {
         super(values, present);
         this.mapping = mapping;
         this.where = where;

@@ -16,8 +16,9 @@ public final class ErrorCollector {
         if (errors.size() > MAX) {
             return;
         }
-        String text =
-                errors.size() == MAX ? "too many errors, the rest is not shown" : oneLine(YamlDecodeCursor.shown(message));
+        String text = errors.size() == MAX
+                ? "too many errors, the rest is not shown"
+                : oneLine(YamlDecodeCursor.shown(message));
         errors.add(new ConfigurationError(place.file(), place.line(), place.column(), text));
     }
 

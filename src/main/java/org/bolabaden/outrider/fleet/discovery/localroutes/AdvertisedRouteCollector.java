@@ -44,7 +44,7 @@ final class AdvertisedRouteCollector {
     private final List<LocalOnlyRouter> home = new ArrayList<>();
     private final Set<String> closed = new TreeSet<>();
     private final Set<HostNameOrWildcard> unlisted = new TreeSet<>();
-    private final Map<String, LocalRouteContainer> containers = new HashMap<>();
+    private final Map<String, RouteUpstreamContainer> containers = new HashMap<>();
 
     AdvertisedRouteCollector(
             HostPatternAdvertisingRules patterns,
@@ -253,8 +253,8 @@ final class AdvertisedRouteCollector {
         offered.merge(host + " " + route.rule(), route, AdvertisedRouteCollector::both);
         // The answer for a made-up name may be the application's own 502, so a pattern's container is judged by its
         // ports.
-        LocalRouteContainer container =
-                host.isPattern() ? LocalRouteContainer.of(passages).shielded() : LocalRouteContainer.of(passages);
+        RouteUpstreamContainer container =
+                host.isPattern() ? RouteUpstreamContainer.of(passages).shielded() : RouteUpstreamContainer.of(passages);
         containers.put(
                 route.key(), local.names().checks().isOff(router.shortName()) ? container.neverAsked() : container);
     }

@@ -42,7 +42,7 @@ public record RouterAdvertisingRules(NodeName self, DiscoveryRules names, NodeAd
             List<AdvertisedRoute> offered,
             List<LocalOnlyRouter> home,
             Set<String> closed,
-            Map<String, LocalRouteContainer> containers,
+            Map<String, RouteUpstreamContainer> containers,
             List<WildcardRouter> wide,
             WildcardHostRoutingGaps patterns) {
 

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
-import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
+import org.bolabaden.outrider.fleet.election.ElectionOutcome;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**

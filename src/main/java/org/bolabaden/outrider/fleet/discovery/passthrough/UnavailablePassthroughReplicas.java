@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
-import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
+import org.bolabaden.outrider.fleet.election.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.support.names.Endpoint;

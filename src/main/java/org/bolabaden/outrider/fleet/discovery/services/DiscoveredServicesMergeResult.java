@@ -24,7 +24,7 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.HaproxyToLocalTraefikHop;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
-import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
@@ -56,7 +56,7 @@ public record DiscoveredServicesMergeResult(
      */
     public record Input(
             Map<NodeName, NodeRouteAdvertisement> offers,
-            Map<String, LocalRouteContainer> containers,
+            Map<String, RouteUpstreamContainer> containers,
             HopProbeSnapshot hops,
             String authorities,
             DeadAndRenamedNodes nodes) {}

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
-import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -39,7 +39,7 @@ record FleetWideRouteServiceBuilder(
         NodeSettings settings,
         DiscoveryRules rules,
         ForwardingMethodSelector hops,
-        Map<String, LocalRouteContainer> containers) {
+        Map<String, RouteUpstreamContainer> containers) {
 
     Service of(FleetWideRoute shared, List<RouteForwardingPlan> variants) {
         DiscoveredHostnameSettings wanted = rules.of(shared.route().host().text());
@@ -99,7 +99,7 @@ record FleetWideRouteServiceBuilder(
                 rules.schedule());
         return Optional.ofNullable(containers.get(own.key()))
                 .filter(container -> here && container.login() && !DiscoveredBackend.isWatched(through))
-                .flatMap(LocalRouteContainer::address)
+                .flatMap(RouteUpstreamContainer::address)
                 .map(port -> TraefikHopBackendFactory.asking(through, port))
                 .orElse(through);
     }

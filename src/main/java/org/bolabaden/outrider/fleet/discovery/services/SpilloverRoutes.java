@@ -14,7 +14,7 @@ import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.HaproxyToLocalTraefikHop;
-import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
 
 /**
  * Finds the routes whose copy on this node may share its visitors while it is busy. Pure.
@@ -25,7 +25,7 @@ import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
  * @param containers this node's containers, by the keys of their routes
  */
 record SpilloverRoutes(
-        NodeSettings settings, ForwardingMethodSelector hops, Map<String, LocalRouteContainer> containers) {
+        NodeSettings settings, ForwardingMethodSelector hops, Map<String, RouteUpstreamContainer> containers) {
 
     /** Returns the value of {@link NodeForwardingConfig#waysBack}. */
     Map<ServiceName, List<NodeForwardingConfig.Target>> of(
@@ -49,7 +49,7 @@ record SpilloverRoutes(
 
     /** A visitor must meet the same guards at each copy, and must not get a rate limit's allowance once at each. */
     private boolean mayShare(FleetWideRoute shared, AdvertisedRoute own) {
-        LocalRouteContainer container = containers.get(own.key());
+        RouteUpstreamContainer container = containers.get(own.key());
         return container != null
                 && !container.remembers()
                 && !shared.copies().takesTurns()

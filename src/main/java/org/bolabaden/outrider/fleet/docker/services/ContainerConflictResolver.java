@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
+import org.bolabaden.outrider.fleet.election.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;

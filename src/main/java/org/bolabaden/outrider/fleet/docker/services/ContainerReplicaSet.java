@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.holder.ApplicationCopyId;
-import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
+import org.bolabaden.outrider.fleet.election.ApplicationCopyId;
+import org.bolabaden.outrider.fleet.election.ElectionOutcome;
 
 /**
  * The containers of all nodes that are one service: they have one name, one Compose project and one port. Pure.

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.HostNameOwnershipTimestamp;
-import org.bolabaden.outrider.fleet.holder.HostClaimPrecedence;
+import org.bolabaden.outrider.fleet.election.HostClaimPrecedence;
 
 /**
  * The part of a node's report by which a release without {@link HostClaimPrecedence}s keeps the order of rivals when a node loses its state.

@@ -5,7 +5,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.holder.StoredRouteHolders;
+import org.bolabaden.outrider.fleet.election.StoredRouteHolders;
 import org.bolabaden.outrider.fleet.routing.reports.RouteHolderElectionReportJson;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
 import org.bolabaden.outrider.fleet.gone.GoneServicesFile;
-import org.bolabaden.outrider.fleet.holder.StoredRouteHolders;
+import org.bolabaden.outrider.fleet.election.StoredRouteHolders;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
-import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
+import org.bolabaden.outrider.fleet.election.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 

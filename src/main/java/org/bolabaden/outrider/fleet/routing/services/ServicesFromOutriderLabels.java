@@ -17,7 +17,7 @@ import org.bolabaden.outrider.fleet.docker.services.HostNameLabelConflicts;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.fleet.docker.services.TcpLabelConflict;
 import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
-import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
+import org.bolabaden.outrider.fleet.election.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
 import org.bolabaden.outrider.fleet.ownership.ImplicitReplicaPool;

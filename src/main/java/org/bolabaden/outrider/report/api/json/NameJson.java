@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.frontdoor.MissingDnsRecordCheck;
+import org.bolabaden.outrider.report.siteprobes.MissingDnsRecordCheck;
 import org.bolabaden.outrider.report.stages.NodeStateWithVerdict;
 import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.bolabaden.outrider.report.verdict.RequestPathTracer;

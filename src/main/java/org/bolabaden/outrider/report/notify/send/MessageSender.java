@@ -54,7 +54,8 @@ public final class MessageSender {
         return deliver(MessageWithIdempotencyKey.first(message), receiver);
     }
 
-    DeliveryOutcome deliver(MessageWithIdempotencyKey delivery, NotificationReceiver receiver) throws InterruptedException {
+    DeliveryOutcome deliver(MessageWithIdempotencyKey delivery, NotificationReceiver receiver)
+            throws InterruptedException {
         ReceiverSecretReader secrets = new ReceiverSecretReader();
         Duration within = receiver.target() instanceof Email ? MAIL_DEADLINE : HTTP_DEADLINE;
         return switch (attempt(delivery, receiver, secrets, within)) {
@@ -91,7 +92,10 @@ public final class MessageSender {
     }
 
     private DeliveryOutcome attempt(
-            MessageWithIdempotencyKey delivery, NotificationReceiver receiver, ReceiverSecretReader secrets, Duration within)
+            MessageWithIdempotencyKey delivery,
+            NotificationReceiver receiver,
+            ReceiverSecretReader secrets,
+            Duration within)
             throws InterruptedException {
         try {
             DeliveryOutcome outcome = VertxHttpClient.await(send(delivery, receiver, secrets), within);

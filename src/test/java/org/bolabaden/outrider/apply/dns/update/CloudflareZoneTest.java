@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.dns.RecordOwnerComment;
 import org.bolabaden.outrider.apply.dns.RecordKey;
+import org.bolabaden.outrider.apply.dns.RecordOwnerComment;
 import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.ZoneChange.Purpose;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
@@ -80,7 +80,10 @@ class CloudflareZoneTest {
         zone.apply(create("203.0.113.5"));
         ZoneRecord made = zone.records(List.of(NAME)).getFirst();
         zone.apply(new ZoneChange.Update(
-                made, record(made.id(), "203.0.113.6", RecordOwnerComment.of("node1").leaving(true)), Purpose.CORRECT, "test"));
+                made,
+                record(made.id(), "203.0.113.6", RecordOwnerComment.of("node1").leaving(true)),
+                Purpose.CORRECT,
+                "test"));
         Set<String> changed = api.of(NAME);
         zone.apply(new ZoneChange.Delete(made, Purpose.WITHDRAW, "test"));
 
@@ -113,8 +116,8 @@ class CloudflareZoneTest {
 
         assertThat(records)
                 .singleElement()
-                .satisfies(record ->
-                        assertThat(record.mark()).isEqualTo(RecordOwnerComment.of("node2").leaving(true)));
+                .satisfies(record -> assertThat(record.mark())
+                        .isEqualTo(RecordOwnerComment.of("node2").leaving(true)));
         assertThat(CloudflareZone.above("*.a.example.org")).containsExactly("a.example.org", "example.org");
     }
 
@@ -198,8 +201,8 @@ class CloudflareZoneTest {
     @Test
     void aZoneThatDoesNotHaveTheNameKeepsNothingOfIt() {
         RecordKey elsewhere = new RecordKey("www.example.com", RecordType.A);
-        ZoneRecord record =
-                new ZoneRecord("", elsewhere, InetAddress.ofLiteral("203.0.113.5"), 60, false, RecordOwnerComment.of("node1"));
+        ZoneRecord record = new ZoneRecord(
+                "", elsewhere, InetAddress.ofLiteral("203.0.113.5"), 60, false, RecordOwnerComment.of("node1"));
 
         ZoneException wrong = catchThrowableOfType(
                 ZoneException.class, () -> zone().apply(new ZoneChange.Create(record, Purpose.PUBLISH, "test")));

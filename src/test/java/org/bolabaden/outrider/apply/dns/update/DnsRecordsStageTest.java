@@ -59,8 +59,7 @@ class DnsRecordsStageTest {
         records = recordsOf(() -> DnsRecordsStage.Belonging.MEMBER, _ -> Optional.of(Map.of()));
     }
 
-    private DnsRecordsStage recordsOf(
-            Supplier<DnsRecordsStage.Belonging> belonging, MissingCertificateCheck unserved) {
+    private DnsRecordsStage recordsOf(Supplier<DnsRecordsStage.Belonging> belonging, MissingCertificateCheck unserved) {
         return new DnsRecordsStage(
                 new DnsRecordsStage.Seams("node1", () -> false, deaths::get, () -> 1),
                 new DnsRecordsStage.Fitness(belonging, unserved, Optional::empty),

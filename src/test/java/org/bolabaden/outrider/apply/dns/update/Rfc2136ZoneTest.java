@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.dns.DesiredRecord;
 import org.bolabaden.outrider.apply.dns.DesiredRecords;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
-import org.bolabaden.outrider.apply.dns.RecordOwnerComment;
 import org.bolabaden.outrider.apply.dns.RecordKey;
+import org.bolabaden.outrider.apply.dns.RecordOwnerComment;
 import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.ZoneChange.Purpose;
 import org.bolabaden.outrider.apply.dns.ZonePlanner;
@@ -87,7 +87,10 @@ class Rfc2136ZoneTest {
         create(zone, other);
         List<ZoneRecord> three = zone.records(List.of("*.wild.example.org"));
         ZoneRecord leaving = record(
-                "*.wild.example.org", "203.0.113.5", 60, RecordOwnerComment.of("node1").leaving(true));
+                "*.wild.example.org",
+                "203.0.113.5",
+                60,
+                RecordOwnerComment.of("node1").leaving(true));
         zone.apply(new ZoneChange.Update(own, leaving, Purpose.ANNOUNCE, "test"));
         List<ZoneRecord> announced = zone.records(List.of("*.wild.example.org"));
         zone.apply(new ZoneChange.Delete(leaving, Purpose.WITHDRAW, "test"));

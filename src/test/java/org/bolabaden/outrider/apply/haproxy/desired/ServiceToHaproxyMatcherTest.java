@@ -221,7 +221,8 @@ class ServiceToHaproxyMatcherTest {
     }
 
     private ServiceToHaproxyMapping bind(Plans plans) {
-        return ServiceToHaproxyMatcher.bind(plans.registry(), ServiceToHaproxyMatcher::literal, actual(), ServiceToHaproxyMapping.NONE);
+        return ServiceToHaproxyMatcher.bind(
+                plans.registry(), ServiceToHaproxyMatcher::literal, actual(), ServiceToHaproxyMapping.NONE);
     }
 
     private ActualState actual() {

@@ -125,7 +125,8 @@ class BindAddressAvailabilityCheckTest {
         Candidates candidates = new Candidates(directory);
         String text = "bind 192.0.2.77:8080\n";
 
-        assertThat(new BindAddressAvailabilityCheck(() -> OptionalLong.of(ProcessHandle.current().pid()))
+        assertThat(new BindAddressAvailabilityCheck(
+                                () -> OptionalLong.of(ProcessHandle.current().pid()))
                         .problems(List.of(candidates.builtin("a.cfg", text))))
                 .isEmpty();
         try (HaproxyProcess haproxy =

@@ -16,10 +16,10 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
-import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
@@ -55,8 +55,8 @@ class CopiedChecksTest {
     @BeforeEach
     void startEngine() throws Exception {
         tls = new TestingCertificates().server("good");
-        ProbeSettings settings =
-                new ProbeSettings(64, "outrider", () -> tls, _ -> true, new NodeName("here"), OutboundAddressPolicy.ANY);
+        ProbeSettings settings = new ProbeSettings(
+                64, "outrider", () -> tls, _ -> true, new NodeName("here"), OutboundAddressPolicy.ANY);
         engine = ProbeEngine.start(settings, (_, _) -> Duration.ofHours(1), _ -> {});
         started.add(engine::close);
     }

@@ -20,8 +20,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
-import org.bolabaden.outrider.apply.haproxy.sync.ServerOverridesBeforeRestart;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
+import org.bolabaden.outrider.apply.haproxy.sync.ServerOverridesBeforeRestart;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.observe.Event;
 

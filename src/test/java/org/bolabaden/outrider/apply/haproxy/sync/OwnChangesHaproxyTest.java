@@ -99,7 +99,8 @@ class OwnChangesHaproxyTest {
 
     private void apply(Plans plans) {
         applier.submit(plans.plan(++sequence));
-        eventually(() -> assertThat(applier.proven().map(WorkerSyncConfirmation::sequence)).contains(sequence));
+        eventually(() -> assertThat(applier.proven().map(WorkerSyncConfirmation::sequence))
+                .contains(sequence));
     }
 
     private List<String> serving() {

@@ -178,8 +178,8 @@ class ServerDiffPropertyTest {
         List<Service> services = plan.services().values().stream()
                 .map(service -> service.service())
                 .toList();
-        ServiceToHaproxyMapping binding =
-                ServiceToHaproxyMatcher.bind(services, ServiceToHaproxyMatcher::literal, actual, ServiceToHaproxyMapping.NONE);
+        ServiceToHaproxyMapping binding = ServiceToHaproxyMatcher.bind(
+                services, ServiceToHaproxyMatcher::literal, actual, ServiceToHaproxyMapping.NONE);
         return ServerDiff.difference(
                 DesiredState.of(
                         plan,

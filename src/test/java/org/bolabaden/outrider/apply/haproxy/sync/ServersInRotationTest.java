@@ -161,7 +161,8 @@ class ServersInRotationTest {
                 plan.services().values().stream().map(ServicePlan::service).toList();
         return new ServersInRotation(
                 Optional.of(now),
-                ServiceToHaproxyMatcher.bind(services, ServiceToHaproxyMatcher::literal, now, ServiceToHaproxyMapping.NONE),
+                ServiceToHaproxyMatcher.bind(
+                        services, ServiceToHaproxyMatcher::literal, now, ServiceToHaproxyMapping.NONE),
                 true);
     }
 

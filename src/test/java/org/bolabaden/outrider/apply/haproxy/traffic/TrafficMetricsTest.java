@@ -266,8 +266,7 @@ class TrafficMetricsTest {
                     web:edge,BACKEND,0,1,9,1,1,UP,1,1,http,20
                     web:local,BACKEND,0,1,9,0,1,UP,1,1,http,40
                     """));
-        ServiceToHaproxyMapping binding =
-                new ServiceToHaproxyMapping(Map.of(new ServiceName("web"), "web"), Map.of());
+        ServiceToHaproxyMapping binding = new ServiceToHaproxyMapping(Map.of(new ServiceName("web"), "web"), Map.of());
 
         String written = written(new TrafficMetrics(
                 () -> Optional.of(new HaproxyStats(state, binding, 0)),
@@ -292,8 +291,7 @@ class TrafficMetricsTest {
                 Map.of(),
                 Map.of(),
                 backends("# pxname,svname,stot,type,status,weight,bck\nweb,BACKEND,9,1,UP,1,1\n"));
-        ServiceToHaproxyMapping binding =
-                new ServiceToHaproxyMapping(Map.of(new ServiceName("web"), "web"), Map.of());
+        ServiceToHaproxyMapping binding = new ServiceToHaproxyMapping(Map.of(new ServiceName("web"), "web"), Map.of());
 
         assertThat(written(new TrafficMetrics(
                         () -> Optional.of(new HaproxyStats(state, binding, 0)),

@@ -153,8 +153,8 @@ class HaproxyUnknownLinesTest {
                 Path.of("a.cfg"), "defaults\n retries 1\nbackend spare\n".getBytes(StandardCharsets.UTF_8));
         SourceFile second = SourceFile.of(
                 Path.of("b.cfg"), FILE.substring(FILE.indexOf("listen mail")).getBytes(StandardCharsets.UTF_8));
-        String text =
-                ServicesYamlWriter.of(ClassifiedImportFiles.read(List.of(first, second)).found(), Registry.EMPTY);
+        String text = ServicesYamlWriter.of(
+                ClassifiedImportFiles.read(List.of(first, second)).found(), Registry.EMPTY);
 
         assertThat(closed(text)).isEqualTo("mail");
         assertThat(text).contains("line 1 (defaults of another file)");

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.config.distribution.replication.ListedFleet.Plante
 import org.bolabaden.outrider.config.registry.edit.NodeEntriesYamlEditor;
 import org.bolabaden.outrider.config.registry.edit.RegistryEdit;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.peers.PeerRequestSender;
 import org.bolabaden.outrider.fleet.peers.PeerAdmission;
+import org.bolabaden.outrider.fleet.peers.PeerRequestSender;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +39,8 @@ class NodeListEditsTest {
 
     private void erase(int on, int node) throws IOException, ConfigurationException, InterruptedException {
         RegistryEdit edit = new RegistryEdit(fleet.node(on).files);
-        edit.change((_, text) -> new NodeEntriesYamlEditor("node" + node, Optional.of("10.8.0." + node)).erasedFrom(text));
+        edit.change(
+                (_, text) -> new NodeEntriesYamlEditor("node" + node, Optional.of("10.8.0." + node)).erasedFrom(text));
         edit.write();
         fleet.node(on).reload(false);
         fleet.settle();

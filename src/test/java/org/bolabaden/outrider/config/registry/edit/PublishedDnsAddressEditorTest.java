@@ -15,6 +15,7 @@ class PublishedDnsAddressEditorTest {
     void noWrittenAddressStaysInDnsAndOtherKeysKeepTheirs(String before, String after) {
         String start = "api: {listen: '10.8.0.1:9180'}\ndns:\n  address: ";
 
-        assertThat(PublishedDnsAddressEditor.set(start + before, "198.51.100.14")).isEqualTo(start + after);
+        assertThat(PublishedDnsAddressEditor.set(start + before, "198.51.100.14"))
+                .isEqualTo(start + after);
     }
 }

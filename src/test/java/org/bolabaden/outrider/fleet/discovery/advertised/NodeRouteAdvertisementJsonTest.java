@@ -61,7 +61,8 @@ class NodeRouteAdvertisementJsonTest {
                 Offers.needing(
                         route("repeated.example.org"), NonProxyProtocolHopConditions.repeating("ab12", "a plugin")),
                 Offers.needing(
-                        route("excused.example.org"), plugin.after(NonProxyProtocolHopConditions.unjudged(List.of())))));
+                        route("excused.example.org"),
+                        plugin.after(NonProxyProtocolHopConditions.unjudged(List.of())))));
 
         assertThat(told.path("routes").findValuesAsText("host"))
                 .containsExactly("open.example.org", "excused.example.org");

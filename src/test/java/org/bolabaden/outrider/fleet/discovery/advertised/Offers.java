@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -20,7 +20,7 @@ import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoute;
 import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
-import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
+import org.bolabaden.outrider.fleet.election.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
@@ -125,7 +125,8 @@ public final class Offers {
 
     /** An entry point that takes the PROXY protocol from these ranges. */
     public static AdvertisedTraefikCapabilities.OfEntryPoint entryPoint(String... proxyTrusted) {
-        return new AdvertisedTraefikCapabilities.OfEntryPoint(List.of(), List.of(proxyTrusted), List.of(), List.of(), "");
+        return new AdvertisedTraefikCapabilities.OfEntryPoint(
+                List.of(), List.of(proxyTrusted), List.of(), List.of(), "");
     }
 
     private static NodeRouteAdvertisement with(
@@ -176,7 +177,8 @@ public final class Offers {
             DeadAndRenamedNodes nodes,
             Instant now) {
         FleetRouteClaims claims = FleetRouteClaims.of(offers, containers);
-        return HostNameOwners.of(files, offers, claims, nodes, FleetGoneServiceNotices.EMPTY, ElectionOutcome.NONE, now);
+        return HostNameOwners.of(
+                files, offers, claims, nodes, FleetGoneServiceNotices.EMPTY, ElectionOutcome.NONE, now);
     }
 
     /** Returns the hop choices as node1 sees them. */

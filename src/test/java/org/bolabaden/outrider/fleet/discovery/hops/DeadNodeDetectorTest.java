@@ -79,7 +79,8 @@ class DeadNodeDetectorTest {
     @Test
     void oneFailedConnectionIsNoDeathAndIsRepeatedAfterASecond() {
         NodeLivenessProbeTarget target = new NodeLivenessProbeTarget(edge.address, false);
-        SilentNodeProbeState doubted = new SilentNodeProbeState(HEARD, 0).after(ConnectOutcome.TIMED_OUT, target, Instant.MAX);
+        SilentNodeProbeState doubted =
+                new SilentNodeProbeState(HEARD, 0).after(ConnectOutcome.TIMED_OUT, target, Instant.MAX);
 
         assertThat(doubted.isDead()).isFalse();
         assertThat(doubted.pause()).isEqualTo(Duration.ofSeconds(1));

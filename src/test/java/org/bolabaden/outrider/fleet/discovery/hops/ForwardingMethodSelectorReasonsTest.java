@@ -49,8 +49,8 @@ class ForwardingMethodSelectorReasonsTest {
         fleet.reachesByProxy(2);
 
         assertThat(hop())
-                .isEqualTo(
-                        new HopToPeerEntryPoint(node(2), EntryPointScheme.HTTPS, HopToPeerEntryPoint.Kind.PROXY, "", false, Optional.empty()));
+                .isEqualTo(new HopToPeerEntryPoint(
+                        node(2), EntryPointScheme.HTTPS, HopToPeerEntryPoint.Kind.PROXY, "", false, Optional.empty()));
     }
 
     @Test

@@ -21,10 +21,10 @@ import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
+import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
@@ -41,8 +41,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ForwardingMethodSelectorTest {
     private static final String SHOP = "shop.example.org";
     private static final String NODES = "10.8.0.0/24";
-    private static final NonProxyProtocolHopConditions PLUGIN =
-            NonProxyProtocolHopConditions.of(NonProxyProtocolHopConditions.Level.ADDRESS, "bans@file is a plugin", false);
+    private static final NonProxyProtocolHopConditions PLUGIN = NonProxyProtocolHopConditions.of(
+            NonProxyProtocolHopConditions.Level.ADDRESS, "bans@file is a plugin", false);
 
     @TempDir
     Path directory;

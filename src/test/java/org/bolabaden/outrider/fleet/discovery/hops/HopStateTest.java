@@ -77,7 +77,8 @@ class HopStateTest {
                 Set.of(),
                 Map.of());
         assertThat(NodeCaCertificates.wantedCopy(settings, proven, text))
-                .contains(new PlannedRouterCaAndDrainFiles.Authorities(directory.resolve("outrider-nodes.pem"), CERTIFICATE));
+                .contains(new PlannedRouterCaAndDrainFiles.Authorities(
+                        directory.resolve("outrider-nodes.pem"), CERTIFICATE));
     }
 
     private NodeSettings withAuthorityFile() throws Exception {

@@ -70,7 +70,8 @@ public final class JudgedTraefik {
         TraefikConfig config = config();
         NodePublicEntryPoints edge = NodePublicEntryPoints.find(
                 URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, config.entryPoints());
-        return new RouterAdvertisingRules(Offers.HERE, DiscoveryRules.ALL, Offers.NODES).judge(config, edge, Offers.NOW);
+        return new RouterAdvertisingRules(Offers.HERE, DiscoveryRules.ALL, Offers.NODES)
+                .judge(config, edge, Offers.NOW);
     }
 
     /** The offered route of the router {@code app}. */

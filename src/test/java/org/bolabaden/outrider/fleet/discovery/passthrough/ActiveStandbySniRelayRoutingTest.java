@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.ElectedActiveReplica;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
+import org.bolabaden.outrider.fleet.election.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,8 +83,8 @@ class ActiveStandbySniRelayRoutingTest {
         assertThat(node.outcome().routers().tcp())
                 .filteredOn(router -> router.priority() > 10)
                 .singleElement()
-                .satisfies(
-                        router -> assertThat(router.rule()).endsWith("!ClientIP(`" + ActiveStandbySniRelay.RETURNED + "`)"));
+                .satisfies(router ->
+                        assertThat(router.rule()).endsWith("!ClientIP(`" + ActiveStandbySniRelay.RETURNED + "`)"));
 
         assertThat(node.lacksProofOf(SELF).router().owner()).isEmpty();
         assertThat(node.outcome().lasting().get(STORE)).contains("proxyProtocol.trustedIPs");

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Kind;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Standing;
-import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
+import org.bolabaden.outrider.fleet.election.ElectionOutcome;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
-import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,7 @@ class DiscoveredServicesMergeResultTest {
     private Service on(
             String node,
             Map<NodeName, NodeRouteAdvertisement> words,
-            Map<String, LocalRouteContainer> containers,
+            Map<String, RouteUpstreamContainer> containers,
             String http)
             throws IOException, ConfigurationException {
         Files.writeString(directory.resolve("watcher.yaml"), "node: " + node + "\ndiscovery: {}\n");
@@ -142,10 +142,10 @@ class DiscoveredServicesMergeResultTest {
     @Test
     void aContainerWithAWrittenCheckBehindALoginIsAskedItselfByItsOwnNode() throws Exception {
         Map<NodeName, NodeRouteAdvertisement> words = Map.of(new NodeName("node_1"), at("10.8.0.1", route(SHOP)));
-        Map<String, LocalRouteContainer> containers = Map.of(
+        Map<String, RouteUpstreamContainer> containers = Map.of(
                 SHOP + " app@docker",
-                new LocalRouteContainer(
-                        LocalRouteContainer.Kind.SERVERS, List.of(new Endpoint("172.18.0.5", 8080)), true, false));
+                new RouteUpstreamContainer(
+                        RouteUpstreamContainer.Kind.SERVERS, List.of(new Endpoint("172.18.0.5", 8080)), true, false));
         String written = "discovery: {}\nhttp: {" + SHOP + ": {check: {path: /healthz}}}";
 
         assertThat(on("node_1", words, containers, written).backends())

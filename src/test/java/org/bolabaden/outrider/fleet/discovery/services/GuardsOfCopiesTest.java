@@ -60,7 +60,10 @@ class GuardsOfCopiesTest {
     void orderAndOtherMiddlewaresDoNotMatterAndNothingIsTold() {
         List<FleetWideRoute> routes = shared(sent(behind("bouncer, basic")), sent(behind("zip, basic, bouncer")));
 
-        assertThat(routes).singleElement().extracting(FleetWideRoute::nodes).isEqualTo(List.of(Offers.HERE, Offers.OTHER));
+        assertThat(routes)
+                .singleElement()
+                .extracting(FleetWideRoute::nodes)
+                .isEqualTo(List.of(Offers.HERE, Offers.OTHER));
         assertThat(AccessControlMismatch.among(routes)).isEmpty();
     }
 

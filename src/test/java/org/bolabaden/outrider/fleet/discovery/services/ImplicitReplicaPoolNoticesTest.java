@@ -39,8 +39,7 @@ class ImplicitReplicaPoolNoticesTest {
         ImplicitReplicaPoolNotices.Present moved = beside(LEDGER.gone(NOW.minusSeconds(10)));
 
         assertThat(new ImplicitReplicaPoolNotices(Map.of()).events(moved)).isEmpty();
-        assertThat(new ImplicitReplicaPoolNotices(Map.of()).note(moved, NOW))
-                .isEmpty();
+        assertThat(new ImplicitReplicaPoolNotices(Map.of()).note(moved, NOW)).isEmpty();
     }
 
     @Test

@@ -18,10 +18,10 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
 import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions.Level;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
 import org.junit.jupiter.api.Test;
@@ -65,8 +65,8 @@ class RouteForwardingPlannerTest {
 
     /** The files of node1 define the TLS options modern and old, and its entry point has the given ones. */
     private void hasOptionsHere(String ofEntryPoint, AdvertisedRoute... routes) {
-        AdvertisedTraefikCapabilities.OfEntryPoint entryPoint =
-                new AdvertisedTraefikCapabilities.OfEntryPoint(List.of(), List.of(), List.of(), List.of(), ofEntryPoint);
+        AdvertisedTraefikCapabilities.OfEntryPoint entryPoint = new AdvertisedTraefikCapabilities.OfEntryPoint(
+                List.of(), List.of(), List.of(), List.of(), ofEntryPoint);
         List<String> defined = List.of("modern@file", "old@file");
         fleet.has(
                 1,

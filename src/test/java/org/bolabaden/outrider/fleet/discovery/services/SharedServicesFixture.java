@@ -24,11 +24,11 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
@@ -84,7 +84,8 @@ public final class SharedServicesFixture {
         private Report with(List<WildcardRouter> wide, NodeLinkReport links) {
             return with(
                     offers.home(),
-                    Optional.of(new AdvertisedTraefikCapabilities(true, true, false, wide, List.of(), Map.of(), links)));
+                    Optional.of(
+                            new AdvertisedTraefikCapabilities(true, true, false, wide, List.of(), Map.of(), links)));
         }
 
         private Report with(List<HomeRouter> home, Optional<AdvertisedTraefikCapabilities> facts) {

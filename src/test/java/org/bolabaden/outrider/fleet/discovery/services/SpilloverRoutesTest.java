@@ -9,18 +9,18 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
-import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
-import org.bolabaden.outrider.fleet.discovery.localroutes.LocalRouteContainer;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,8 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 class SpilloverRoutesTest {
     private static final AdvertisedRoute ROUTE = Offers.route(SHOP);
     private static final AdvertisedTraefikCapabilities.OfEntryPoint BY_PROXY = Offers.entryPoint(HopChoicesFleet.NODES);
-    private static final AdvertisedTraefikCapabilities.OfEntryPoint BY_HEADERS = new AdvertisedTraefikCapabilities.OfEntryPoint(
-            List.of(HopChoicesFleet.NODES), List.of(), List.of(), List.of(), "");
+    private static final AdvertisedTraefikCapabilities.OfEntryPoint BY_HEADERS =
+            new AdvertisedTraefikCapabilities.OfEntryPoint(
+                    List.of(HopChoicesFleet.NODES), List.of(), List.of(), List.of(), "");
 
     @TempDir
     Path directory;
@@ -52,8 +53,8 @@ class SpilloverRoutesTest {
                 .with("watcher.yaml", "node: node1", "discovery: {}")
                 .with("services.yaml", "version: 1", "nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}")
                 .read();
-        LocalRouteContainer container = new LocalRouteContainer(
-                LocalRouteContainer.Kind.SERVERS, List.of(), false, false, "", false, remembers);
+        RouteUpstreamContainer container = new RouteUpstreamContainer(
+                RouteUpstreamContainer.Kind.SERVERS, List.of(), false, false, "", false, remembers);
         DiscoveredServicesMergeResult.Input known = new DiscoveredServicesMergeResult.Input(
                 fleet.offers, Map.of(own.key(), container), fleet.choices().known(), "", DeadAndRenamedNodes.ALL_ALIVE);
         return SharedServicesFixture.shared(files.settings(), files.registry(files.settings()), known, Offers.NOW)
@@ -119,7 +120,8 @@ class SpilloverRoutesTest {
     @Test
     void theHopByHeadersSharesOnlyWhereBothNodesBelieveTheVisitorsAddress() throws Exception {
         AdvertisedRoute judging = Offers.needing(
-                ROUTE, NonProxyProtocolHopConditions.of(NonProxyProtocolHopConditions.Level.FORWARDED, "a login", false));
+                ROUTE,
+                NonProxyProtocolHopConditions.of(NonProxyProtocolHopConditions.Level.FORWARDED, "a login", false));
         here = BY_HEADERS;
         there = BY_HEADERS;
 

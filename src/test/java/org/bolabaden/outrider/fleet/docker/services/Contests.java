@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
+import org.bolabaden.outrider.fleet.election.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 
 /** Takes the steps of the routing decision that concern Outrider's own labels. */

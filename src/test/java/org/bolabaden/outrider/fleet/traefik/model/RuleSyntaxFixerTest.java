@@ -22,7 +22,8 @@ class RuleSyntaxFixerTest {
 
     @Test
     void aRuleWithASecretOrAnUnknownMatcherIsNotQuoted() {
-        assertThat(RuleSyntaxFixer.of("(Header(`X-Key`, `hunter2`)", Protocol.HTTP)).isEmpty();
+        assertThat(RuleSyntaxFixer.of("(Header(`X-Key`, `hunter2`)", Protocol.HTTP))
+                .isEmpty();
         assertThat(RuleSyntaxFixer.of("Domain(`a.example.org`)", Protocol.HTTP)).isEmpty();
     }
 }

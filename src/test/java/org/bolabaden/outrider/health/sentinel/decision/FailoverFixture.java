@@ -41,7 +41,8 @@ public final class FailoverFixture {
             List<Endpoint> places, Set<String> ownHosts, Optional<Duration> isolation, LastPrimaryDecision standing) {
         IntStream.rangeClosed(1, places.size()).forEach(i -> sentinels.put(sentinel(i), places.get(i - 1)));
         follower = SentinelPrimaryDetector.begin(
-                new PrimaryTrackingConfig(SERVICE, MASTER, List.copyOf(sentinels.values()), listed(), isolation, ownHosts),
+                new PrimaryTrackingConfig(
+                        SERVICE, MASTER, List.copyOf(sentinels.values()), listed(), isolation, ownHosts),
                 standing,
                 FailoverHistory.NONE,
                 now);

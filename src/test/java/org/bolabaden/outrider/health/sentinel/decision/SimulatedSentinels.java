@@ -53,8 +53,8 @@ public final class SimulatedSentinels {
         for (int i = 0; i < schedule.redis(); i++) {
             listed.put(World.redisAt(i), new BackendId(SERVICE, World.redisAt(i)));
         }
-        PrimaryTrackingConfig followed =
-                new PrimaryTrackingConfig(SERVICE, World.MASTER, directory.configured(), listed, schedule.isolationTime());
+        PrimaryTrackingConfig followed = new PrimaryTrackingConfig(
+                SERVICE, World.MASTER, directory.configured(), listed, schedule.isolationTime());
         for (int i = 0; i < nodes; i++) {
             world.outriders()
                     .add(new SimulatedOutrider(

@@ -38,8 +38,8 @@ final class Simulation {
         world = new World(schedule, random);
         invariants = new Invariants(world);
         Directory directory = new Directory(schedule, random);
-        PrimaryTrackingConfig followed =
-                new PrimaryTrackingConfig(SERVICE, World.MASTER, directory.configured(), listed(), schedule.isolationTime());
+        PrimaryTrackingConfig followed = new PrimaryTrackingConfig(
+                SERVICE, World.MASTER, directory.configured(), listed(), schedule.isolationTime());
         for (int i = 0; i < schedule.outriders(); i++) {
             world.outriders().add(new SimulatedOutrider(i, world, directory, followed, election, invariants));
             if (schedule.silent() >= 0) {

@@ -12,7 +12,6 @@ import org.bolabaden.outrider.config.registry.checks.Regex;
 import org.bolabaden.outrider.config.registry.checks.TcpExpectation;
 import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
-import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.InheritableSetting;
@@ -22,6 +21,7 @@ import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
+import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 
 /** Describes {@code expect:}, which is a mapping for checks over HTTP and a text for those over TCP. */
 final class ExpectedResponseSchema {

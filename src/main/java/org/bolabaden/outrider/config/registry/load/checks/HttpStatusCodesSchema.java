@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
-import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
 import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
+import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 
 /** Status codes: one ({@code 200}), a text of codes and ranges ({@code "200,301-308"}), or a list of both. */
 final class HttpStatusCodesSchema implements Schema<HttpStatusRanges> {

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.bolabaden.outrider.config.registry.settings.ServicesYamlPermissionCheck;
-import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
+import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 
 /**
  * A schema whose values {@code registry_may} restricts. Every key of the registry that names a file, a command or a

@@ -266,7 +266,8 @@ public final class RegistryAssembler {
                 parts);
     }
 
-    private Check part(DeclaredHealthCheck ground, DeclaredHealthCheck written, DecodedServiceEntry service, NodeLookup lookup) {
+    private Check part(
+            DeclaredHealthCheck ground, DeclaredHealthCheck written, DecodedServiceEntry service, NodeLookup lookup) {
         DeclaredHealthCheck whole = ground.under(written);
         CheckKind kind = whole.kind().orElseThrow();
         if (written.kind().isEmpty()) {

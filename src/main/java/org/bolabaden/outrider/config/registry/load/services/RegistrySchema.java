@@ -165,6 +165,7 @@ public final class RegistrySchema {
                 ServicesYamlSection.TCP,
                 pool.value().located(RedisPrimarySchema.PORT),
                 service.keys(),
-                Optional.of(new DecodedServiceEntry.ReadsOf(primary, pool.value().get(RedisPrimarySchema.MAX_LAG)))));
+                Optional.of(
+                        new DecodedServiceEntry.ReadsOf(primary, pool.value().get(RedisPrimarySchema.MAX_LAG)))));
     }
 }

@@ -14,7 +14,6 @@ import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Pace
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Selection;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Target;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
@@ -22,6 +21,7 @@ import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
 import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
+import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
 import org.bolabaden.outrider.support.observe.AlertType;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 import org.bolabaden.outrider.support.observe.Event.Level;

@@ -106,8 +106,10 @@ final class PeersSchema {
                 TlsOptionsSchema.credentials(fields, CERTIFICATE, KEY),
                 switch (via) {
                     case HTTP -> Optional.empty();
-                    case REDIS -> Optional.of(fields.get(PeerStateStoreSchema.REDIS).orElse(PeerStateStoreSchema.REDIS_DEFAULT));
-                    case ETCD -> Optional.of(fields.get(PeerStateStoreSchema.ETCD).orElse(PeerStateStoreSchema.ETCD_DEFAULT));
+                    case REDIS ->
+                        Optional.of(fields.get(PeerStateStoreSchema.REDIS).orElse(PeerStateStoreSchema.REDIS_DEFAULT));
+                    case ETCD ->
+                        Optional.of(fields.get(PeerStateStoreSchema.ETCD).orElse(PeerStateStoreSchema.ETCD_DEFAULT));
                 },
                 fields.value(OBSERVERS));
     }

@@ -145,7 +145,8 @@ public final class InsecureAccessWarnings {
                 .map(NodeSettings.Template::input)
                 .filter(Predicate.not(input -> input.startsWith(NodeSettings.Template.BUILTIN)))
                 .forEach(input -> look.at("templates", Path.of(input), "write the proxies' configuration"));
-        for (Map.Entry<String, Path> secret : SecretFilePaths.of(settings, registry).entrySet()) {
+        for (Map.Entry<String, Path> secret :
+                SecretFilePaths.of(settings, registry).entrySet()) {
             // Only the directory is checked here. A secret file that others can write is refused and reported
             // elsewhere.
             Path directory = secret.getValue().toAbsolutePath().resolveSibling("");

@@ -57,8 +57,7 @@ class InsecureAccessWarningsTest {
             files.with("watcher.yaml", watcher.replaceFirst("\\{", "{node: node1, "));
         }
         ServicesYamlSyncSettings distribution = new ServicesYamlSyncSettings(
-                ServicesYamlSyncSettings.Method.valueOf(method.toUpperCase(java.util.Locale.ROOT)),
-                Optional.empty());
+                ServicesYamlSyncSettings.Method.valueOf(method.toUpperCase(java.util.Locale.ROOT)), Optional.empty());
 
         List<String> lines = InsecureAccessWarnings.of(files.read().settings(), files.registry(), distribution);
 

@@ -1,0 +1,266 @@
+package org.bolabaden.outrider.apply.haproxy;
+
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
+import org.bolabaden.outrider.apply.haproxy.sessions.BackendSessionCounter;
+import org.bolabaden.outrider.apply.haproxy.sessions.NonPrimarySessionCloser;
+import org.bolabaden.outrider.apply.haproxy.sessions.OldWorkerLimitEnforcer;
+import org.bolabaden.outrider.apply.haproxy.sessions.PrimarySwitchListener;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
+import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.SocketAdminAccessStatus;
+import org.bolabaden.outrider.apply.haproxy.socket.SocketMisconfiguration;
+import org.bolabaden.outrider.apply.haproxy.socket.StaleSocketDetector;
+import org.bolabaden.outrider.apply.haproxy.sync.ConfigMismatchWarnings;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.ManagedAndUnmatchedServices;
+import org.bolabaden.outrider.apply.haproxy.sync.ServerOverridesBeforeRestart;
+import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
+import org.bolabaden.outrider.apply.haproxy.sync.ReconciliationSnapshot;
+import org.bolabaden.outrider.apply.haproxy.traffic.BalancingConfigReader;
+import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
+import org.bolabaden.outrider.apply.haproxy.traffic.HaproxyRequestCounter;
+import org.bolabaden.outrider.apply.haproxy.traffic.PassiveChecks;
+import org.bolabaden.outrider.apply.haproxy.traffic.TrafficCountersListener;
+import org.bolabaden.outrider.apply.haproxy.traffic.TrafficMetrics;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.MetricsWriter;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.ResponseCounts;
+
+/** The stage that drives one running HAProxy: it applies plans, cuts sessions, and watches HAProxy's counters. */
+public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
+    private final NonPrimarySessionCloser sessionShutdown;
+    private final HaproxyPlanApplier applier;
+    private final PassiveChecks passiveChecks;
+    private final BackendSessionCounter sessions;
+    private final Set<ServicesYamlSection> unrendered;
+    private final HaproxyRequestCounter requests;
+    // True if HAProxy is the only proxy for which files are rendered.
+    private final boolean onlyProxy;
+    private final boolean rendered;
+
+    /** The listeners to what happens in HAProxy. Each is called on a thread of the stage, and must be quick. */
+    public record Listeners(
+            ReconcileMetricsListener applier,
+            PrimarySwitchListener switches,
+            HaproxyPlanApplier.FirstMeeting meeting,
+            TrafficCountersListener traffic) {}
+
+    private HaproxySyncStage(
+            String socket, NodeSettings settings, boolean upgraded, EventSink events, Listeners listeners) {
+        List<NodeSettings.Template> ours = settings.templates().stream()
+                .filter(template -> ProxyKind.of(template) == ProxyKind.HAPROXY)
+                .toList();
+        rendered = !ours.isEmpty();
+        onlyProxy = ours.size() == settings.templates().size();
+        Optional<MasterSocket> master = settings.haproxy()
+                .masterSocket()
+                .map(address -> new MasterSocket(address, RuntimeSocket.DEFAULT_DEADLINE));
+        RuntimeSocket runtime = rendered || master.isEmpty()
+                ? new RuntimeSocket(socket)
+                : StaleSocketDetector.noticedBy(master.get(), socket);
+        Optional<OldWorkerLimitEnforcer> sweep = master.filter(
+                        _ -> ours.stream().anyMatch(NodeSettings.Template::isBuiltinOrCopy))
+                .map(reachable -> new OldWorkerLimitEnforcer(runtime, reachable, events));
+        sessionShutdown = new NonPrimarySessionCloser(
+                runtime, master, sweep, events, listeners.switches(), Clock.systemUTC(), ClockAndSleeper.SYSTEM);
+        applier = new HaproxyPlanApplier(
+                runtime,
+                new HaproxyConfigLocator(
+                        settings.haproxy().config(),
+                        ours.stream().map(NodeSettings.Template::output).toList()),
+                ServerOverridesBeforeRestart.in(settings.stateDir(), upgraded, events),
+                events,
+                listeners.applier(),
+                listeners.meeting(),
+                sessionShutdown,
+                ClockAndSleeper.SYSTEM);
+        if (settings.haproxy().observed()) {
+            applier.onlyObserve();
+        }
+        unrendered = ManagedAndUnmatchedServices.unrendered(settings.templates());
+        passiveChecks = new PassiveChecks(runtime, applier, listeners.traffic(), events);
+        sessions = new BackendSessionCounter(runtime, master, applier);
+        requests = new HaproxyRequestCounter(runtime, applier);
+    }
+
+    /**
+     * Creates the stage, or returns empty if no HAProxy socket is configured. {@link #start()} begins the work.
+     *
+     * @param upgraded what {@code OutriderUpgradeDetector.ranHere} returned
+     */
+    public static Optional<HaproxySyncStage> of(
+            NodeSettings settings, boolean upgraded, EventSink events, Listeners listeners) {
+        return settings.haproxy()
+                .socket()
+                .map(socket -> new HaproxySyncStage(socket, settings, upgraded, events, listeners));
+    }
+
+    /**
+     * Returns the stage that has a backend checked at once when clients' requests to it fail. It starts later and stops
+     * sooner than the rest.
+     */
+    public Stage passiveChecks() {
+        return passiveChecks;
+    }
+
+    /** Returns the source of observations, which has none while Outrider steers. */
+    public DryRunObserver observer() {
+        return passiveChecks.observer();
+    }
+
+    /** Returns the applier, which carries plans out and proves reloads. */
+    public HaproxyPlanApplier applier() {
+        return applier;
+    }
+
+    /** Returns HAProxy's state as last read, or empty if it does not answer. */
+    public Optional<ActualState> actual() {
+        return applier.actual();
+    }
+
+    /** Returns HAProxy's server for each backend, as the last plan was mapped. */
+    public Map<BackendId, ServerRef> servers() {
+        return applier.reading()
+                .statistics()
+                .map(read -> read.binding().servers())
+                .orElse(Map.of());
+    }
+
+    /** Returns the health checks in the user's files, as far as these have been read. */
+    public HaproxyCheckTimings writtenChecks() {
+        return applier.comparison().map(ReconciliationSnapshot::checks).orElse(HaproxyCheckTimings.NONE);
+    }
+
+    /** Returns true if HAProxy was asked and does not answer. */
+    public boolean isSilent() {
+        return applier.reading().isSilent();
+    }
+
+    /** Returns true if HAProxy does not answer, or its socket refuses every change. */
+    public boolean takesNoCommands() {
+        return isSilent() || applier.socketFault().isPresent();
+    }
+
+    /** Returns why HAProxy counts as dead; empty if it answers, or if a mistake of its socket hides its state. */
+    public Optional<String> death() {
+        Optional<SocketMisconfiguration> fault = applier.socketFault();
+        if (!isSilent() || fault.filter(this::isMistake).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(fault.map(missing -> "its runtime socket is missing: " + missing.why())
+                .orElse("it does not answer on its runtime socket"));
+    }
+
+    /** A file that Outrider renders has the socket's line, so the socket is missing because no HAProxy runs that file. */
+    private boolean isMistake(SocketMisconfiguration fault) {
+        return !rendered || fault.type() != SocketMisconfiguration.Type.MISSING;
+    }
+
+    @Override
+    public List<Cause> causes(Instant now) {
+        Optional<Cause> ofSocket =
+                applier.socketFault().filter(this::isMistake).map(fault -> SocketAdminAccessStatus.cause(fault, now));
+        // A socket that refuses changes causes differences whose own remedies would not help.
+        return ofSocket.map(List::of).orElseGet(() -> differences(now).toList());
+    }
+
+    /** Returns the plan that was sent to HAProxy last. */
+    public Optional<Plan> lastPlan() {
+        return applier.comparison().map(ReconciliationSnapshot::plan);
+    }
+
+    /** Returns the counter of the clients' requests. */
+    public HaproxyRequestCounter requests() {
+        return requests;
+    }
+
+    /** Returns each backend's HTTP response counts at the last reading; empty if HAProxy did not answer. */
+    public Optional<Map<BackendId, ResponseCounts>> responses() {
+        return passiveChecks.responses();
+    }
+
+    /** Returns how HAProxy's configuration spreads the service's requests. */
+    public PoolBalancingConfig balancing(Service service) {
+        return applier.comparison()
+                .map(last -> BalancingConfigReader.of(service, last))
+                .orElse(PoolBalancingConfig.BY_REGISTRY);
+    }
+
+    /** Returns which backends get new sessions from HAProxy. */
+    public BackendsReceivingTraffic proxies() {
+        return isSilent() && death().isEmpty()
+                ? BackendsReceivingTraffic.SILENT
+                : applier.reading().proxies(onlyProxy);
+    }
+
+    /**
+     * Asks HAProxy for each backend's open sessions, and whether it gets new ones.
+     *
+     * @throws IOException if HAProxy does not answer
+     */
+    public Map<BackendId, BackendSessionCounter.Busy> busy(Set<BackendId> backends) throws IOException {
+        return sessions.read(backends);
+    }
+
+    /** Returns which services are steered in a hand-written haproxy.cfg. */
+    public ManagedAndUnmatchedServices steering() {
+        if (applier.socketFault().isPresent()) {
+            return ManagedAndUnmatchedServices.NONE;
+        }
+        return applier.comparison()
+                .map(compared -> ManagedAndUnmatchedServices.of(compared, unrendered))
+                .orElse(ManagedAndUnmatchedServices.NONE);
+    }
+
+    /** Returns what differs between services.yaml and a hand-written haproxy.cfg. */
+    private Stream<Cause> differences(Instant now) {
+        return Stream.concat(
+                Stream.concat(
+                        applier.withheld().map(changes -> changes.note(now)).stream(),
+                        steering().causes(now)),
+                applier.comparison().stream().flatMap(compared -> ConfigMismatchWarnings.of(compared, now)));
+    }
+
+    /** Returns the source of HAProxy's traffic metrics for the plan's services. */
+    public MetricsWriter.Source series(Supplier<Plan> plan) {
+        return new TrafficMetrics(applier.reading()::statistics, plan, System::nanoTime);
+    }
+
+    @Override
+    public void close() {
+        applier.close();
+        sessionShutdown.close();
+    }
+
+    @Override
+    public List<PeriodicWorker> workers() {
+        return Stream.of(sessionShutdown, applier)
+                .flatMap(stage -> stage.workers().stream())
+                .toList();
+    }
+}

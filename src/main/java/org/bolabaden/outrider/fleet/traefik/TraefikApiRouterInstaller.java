@@ -1,0 +1,87 @@
+package org.bolabaden.outrider.fleet.traefik;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+
+/**
+ * Keeps the {@link ApiRouterFile} beside the rendered file, at the {@link ApiEntryPointSelector}. Not thread-safe.
+ *
+ * <p>Traefik reads no file of a directory if it may not read one of them, and one that starts then never looks again. So the file is
+ * always as readable as the rendered file; it holds no secret.
+ */
+final class TraefikApiRouterInstaller {
+    // The time that Traefik gets to load the router file. It waits for 2 s before it reads a directory that has changed
+    // again.
+    static final Duration PATIENCE = Duration.ofSeconds(3);
+
+    private final ApiRouterCredentials key;
+    private final ApiEntryPointSelector entryPoints;
+    private final RouterWriter writer;
+    private Optional<Written> last = Optional.empty();
+    private List<InetAddress> sources = List.of(InetAddress.getLoopbackAddress());
+    private boolean unlogged;
+
+    private record Written(Path file, ApiRouterFile routers) {}
+
+    TraefikApiRouterInstaller(ApiRouterCredentials key, ApiEntryPointSelector entryPoints, RouterWriter writer) {
+        this.writer = writer;
+        this.key = key;
+        this.entryPoints = entryPoints;
+    }
+
+    /**
+     * Writes the file if it is missing or has to change.
+     *
+     * @param addresses this machine's addresses
+     */
+    void keep(Path rendered, NodeSettings.Traefik settings, List<InetAddress> addresses) throws IOException {
+        Path file = OutriderOwnedRouterFile.API.beside(rendered);
+        if (last.isEmpty() && Files.isReadable(file)) {
+            entryPoints.resume(
+                    ApiRouterFile.entryPointsIn(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
+        }
+        sources = addresses;
+        writeIfChanged(rendered, settings);
+    }
+
+    /** Takes the router off the entry points that Traefik lacks, or at which it does harm. Writes no file where there is none. */
+    void confine(Path rendered, NodeSettings.Traefik settings, TraefikConfig running) throws IOException {
+        if (exists(rendered)) {
+            entryPoints.confine(settings, running);
+            writeIfChanged(rendered, settings);
+        }
+    }
+
+    private void writeIfChanged(Path rendered, NodeSettings.Traefik settings) throws IOException {
+        Path file = OutriderOwnedRouterFile.API.beside(rendered);
+        Written next = new Written(
+                file,
+                new ApiRouterFile(key, sources, entryPoints.names(settings), entryPoints.needsDefaults(), unlogged));
+        if (!last.equals(Optional.of(next)) || !Files.exists(file)) {
+            try {
+                writer.keep(List.of(rendered), next.routers());
+            } catch (IOException refused) {
+                throw new IOException(ApiHealth.ROUTER_NOT_WRITTEN + " in " + file.getParent(), refused);
+            }
+            last = Optional.of(next);
+        }
+    }
+
+    /** Sets whether the file keeps the router out of Traefik's access log, from the next {@link #keep} on. */
+    void unlogged(boolean wanted) {
+        unlogged = wanted;
+    }
+
+    /** Returns true if this or an earlier process has written the file. */
+    static boolean exists(Path rendered) {
+        return Files.exists(OutriderOwnedRouterFile.API.beside(rendered));
+    }
+}

@@ -1,0 +1,262 @@
+package org.bolabaden.outrider.health.drain;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.support.files.BackgroundWriter;
+import org.bolabaden.outrider.support.files.FailedWriteRetrier;
+import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/**
+ * Keeps this node's drains in memory and on the disk, and merges them with the other nodes' drains. Safe for use by
+ * several threads. Methods that change drains write a file; the others never block.
+ */
+public final class DrainManager implements FailedWriteRetrier {
+    private final DrainFile file;
+    private final NodeName self;
+    private final Supplier<? extends PeerDrainSupplier> others;
+    private final EventSink events;
+    private final InstantSource clock;
+    private final Supplier<Duration> steps;
+    private final Object changing = new Object();
+    private final BackgroundWriter disk = new BackgroundWriter("drains-file");
+    // This node's drains, written under the lock "changing". Expired ones may remain until the next plan.
+    private volatile DrainsWithClockOffset held;
+    // The state file is guarded by the lock "changing".
+    private final FailureReportingStateWriter stateWriter;
+
+    /** Creates the stage with the saved drains, assuming a clock that is never set. */
+    public DrainManager(
+            Path stateDirectory,
+            NodeName self,
+            Supplier<? extends PeerDrainSupplier> others,
+            EventSink events,
+            InstantSource clock) {
+        this(stateDirectory, self, others, events, clock, () -> Duration.ZERO);
+    }
+
+    /**
+     * Creates the stage with the saved drains.
+     *
+     * @param steps how far the clock has been set forward so far: {@link ClockJumpTracker}
+     */
+    public DrainManager(
+            Path stateDirectory,
+            NodeName self,
+            Supplier<? extends PeerDrainSupplier> others,
+            EventSink events,
+            InstantSource clock,
+            Supplier<Duration> steps) {
+        this.steps = steps;
+        this.file = DrainFile.in(stateDirectory);
+        this.self = self;
+        this.others = others;
+        this.events = events;
+        this.clock = clock;
+        this.stateWriter = new FailureReportingStateWriter(events, "a restart now would forget what is drained");
+        this.held = new DrainsWithClockOffset(read(), steps.get());
+    }
+
+    private LocalDrains read() {
+        try {
+            return file.read(self);
+        } catch (IOException unreadable) {
+            events.emit(Event.warn("state_unreadable")
+                    .reason(unreadable.getMessage() + "; nothing is drained, " + setAside()));
+            return LocalDrains.NONE;
+        }
+    }
+
+    private String setAside() {
+        try {
+            return "the file is kept as " + file.setAside();
+        } catch (IOException stays) {
+            return "and the next drain replaces the file (" + stays.getMessage() + ")";
+        }
+    }
+
+    /** Returns all drains in force, from this node and the others. Never blocks. */
+    public Drains inForce() {
+        return inForce(clock.instant());
+    }
+
+    private Drains inForce(Instant now) {
+        PeerDrainSupplier elsewhere = others.get();
+        return own().drains()
+                .without(elsewhere.revoked())
+                .and(elsewhere.made().without(own().revoked()).without(elsewhere.revoked()))
+                .at(now);
+    }
+
+    /** Removes the local drains that have expired or were ended on another node, and returns the drains in force. */
+    public Drains settle(Instant now) {
+        if (isUnsettled(now)) {
+            synchronized (changing) {
+                List<Drain> over = own().drains().overAt(now);
+                Drains before = own().drains();
+                keep(settled(now));
+                over.forEach(drain -> tell(
+                        "drain_ended",
+                        drain.target(),
+                        drain.target() + " expired at " + drain.until().orElse(now)));
+                before.at(now).all().stream()
+                        .filter(drain -> !own().drains().all().contains(drain))
+                        .forEach(drain -> tell(
+                                "drain_ended",
+                                drain.target(),
+                                drain.target() + " undrained on another node; was " + drain));
+            }
+        }
+        return inForce(now);
+    }
+
+    /** Returns the drains in force, and has another thread remove the ended ones by {@link #settle}. Never blocks. */
+    public Drains settleSoon(Instant now) {
+        if (isUnsettled(now)) {
+            disk.submit(() -> settle(now));
+        }
+        return inForce(now);
+    }
+
+    private boolean isUnsettled(Instant now) {
+        return !held.own().equals(settled(now));
+    }
+
+    private LocalDrains settled(Instant now) {
+        PeerDrainSupplier elsewhere = others.get();
+        return own().with(own().drains().at(now).without(elsewhere.revoked())).keeping(elsewhere);
+    }
+
+    /** Returns the drains and undrains that operators made on this node. Never blocks. */
+    public LocalDrains own() {
+        return held.after(steps.get()).own();
+    }
+
+    /**
+     * Starts or changes the target's drain, and saves it before returning.
+     *
+     * @throws DrainRefusedException if it is not forced and would take out a primary or a service's last healthy
+     *     backend
+     */
+    public Drain add(DrainTarget target, DrainRequest request, DrainImpact.World world) throws DrainRefusedException {
+        synchronized (changing) {
+            Instant now = clock.instant();
+            DrainImpact impact = DrainImpact.of(target, inForce(now), world);
+            if (!request.forced() && !impact.isNothing()) {
+                throw new DrainRefusedException(target, impact);
+            }
+            return start(begun(target, request, now), impact.isNothing() ? "" : "; forced, although " + impact);
+        }
+    }
+
+    /** Starts or changes the drain of a service whose visitors get the maintenance page, and saves it before returning. */
+    public Drain closeSite(ServiceName service, DrainRequest request, MaintenancePageSettings closure) {
+        synchronized (changing) {
+            return start(
+                    begun(new DrainTarget.OfService(service), request, clock.instant())
+                            .closing(closure),
+                    "; its clients get 503");
+        }
+    }
+
+    private Optional<Drain> ownOf(DrainTarget target) {
+        return own().drains()
+                .at(clock.instant())
+                .without(others.get().revoked())
+                .of(target);
+    }
+
+    private Drain begun(DrainTarget target, DrainRequest request, Instant now) {
+        return request.begin(target, self, now, ownOf(target));
+    }
+
+    private Drain start(Drain drain, String remark) {
+        String replaced = ownOf(drain.target())
+                .map(before -> "; this replaces the earlier drain: " + before)
+                .orElse("");
+        keep(own().with(own().drains().with(drain)));
+        tell("drain_started", drain.target(), drain.target() + " " + drain + replaced + remark);
+        return drain;
+    }
+
+    /**
+     * Checks a drain before its primaries are moved, so that they are not moved for a drain that is then refused.
+     *
+     * @throws DrainRefusedException if it would take the last healthy backend of a service, and is not forced
+     */
+    public void refuseIfLast(DrainTarget target, DrainRequest request, DrainImpact.World world)
+            throws DrainRefusedException {
+        DrainImpact impact =
+                DrainImpact.of(target, inForce(clock.instant()), world).withoutPrimaries();
+        if (!request.forced() && !impact.isNothing()) {
+            throw new DrainRefusedException(target, impact);
+        }
+    }
+
+    /**
+     * Ends the target's drains, on whichever node they were made. An unreachable node learns of it when it is back.
+     *
+     * @return true if the target was drained
+     */
+    public boolean remove(DrainTarget target) {
+        synchronized (changing) {
+            List<Drain> ended = inForce(clock.instant()).all().stream()
+                    .filter(drain -> drain.target().equals(target))
+                    .toList();
+            LocalDrains next = own().with(own().drains().without(target));
+            for (Drain drain : ended) {
+                next = drain.by().equals(self) ? next : next.and(drain.id());
+            }
+            if (!ended.isEmpty()) {
+                keep(next);
+            }
+            ended.forEach(drain -> tell(
+                    "drain_ended",
+                    target,
+                    target + " undrained on " + self + "; was " + drain
+                            + (drain.by().equals(self) ? "" : ", on " + drain.by())));
+            return !ended.isEmpty();
+        }
+    }
+
+    private void keep(LocalDrains next) {
+        DrainsWithClockOffset now = new DrainsWithClockOffset(next, steps.get());
+        stateWriter.write(() -> file.write(next));
+        held = now;
+    }
+
+    @Override
+    public boolean hasFailedWrite() {
+        return stateWriter.isBehind();
+    }
+
+    @Override
+    public void retryFailedWrite() {
+        synchronized (changing) {
+            if (stateWriter.isBehind()) {
+                keep(own());
+            }
+        }
+    }
+
+    private void tell(String name, DrainTarget target, String reason) {
+        Event event = Event.info(name).reason(reason);
+        events.emit(
+                switch (target) {
+                    case DrainTarget.OfNode node -> event;
+                    case DrainTarget.OfService of -> event.service(of.service());
+                    case DrainTarget.OfBackend of ->
+                        event.service(of.backend().service())
+                                .backend(of.backend().endpoint());
+                });
+    }
+}

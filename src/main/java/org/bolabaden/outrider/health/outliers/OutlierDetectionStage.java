@@ -1,0 +1,324 @@
+package org.bolabaden.outrider.health.outliers;
+
+import io.micrometer.core.instrument.Tags;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.ResponseCounts;
+import org.bolabaden.outrider.support.observe.ResponseTimes;
+import org.bolabaden.outrider.support.observe.TimerCoalescer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks at the proxies' counters once a second on a thread of its own, and keeps an {@link OutlierDetector} for each site
+ * that has visitors. The weights of a pool with many visitors follow each reading of HAProxy.
+ */
+public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
+    private static final Duration PACE = Duration.ofSeconds(1);
+
+    private final Inputs inputs;
+    private final Runnable replan;
+    private final EventSink events;
+    private final PeriodicWorker worker;
+    private final ProxyRequestCounterDeltas<BackendId> haproxy = new ProxyRequestCounterDeltas<>();
+    private final TraefikRequestsToBackendsMapper traefik = new TraefikRequestsToBackendsMapper();
+    private final MiddlewareFailures middlewares = new MiddlewareFailures();
+    private final BackendLatencies latencies = new BackendLatencies();
+    private Optional<Map<String, ResponseCounts>> routerCounts = Optional.empty();
+    private final Map<ServiceName, OutlierDetector> watches = new HashMap<>();
+    private final Map<ServiceName, CompletableFuture<FrontPageProbeResults>> asking = new HashMap<>();
+    private final PoolWeightTrackers pools;
+    private final PerServiceExceptionGuard faults;
+    private Instant nextWatch = Instant.MIN;
+    private Instant traefikMovedAt = Instant.EPOCH;
+    private volatile NodeSettings.HealthChecks settings = NodeSettings.HealthChecks.DEFAULT;
+    private volatile boolean lively;
+    private volatile Outliers outliers = Outliers.NONE;
+    private volatile Map<ServiceName, String> overloaded = Map.of();
+    private volatile OutlierReport report = OutlierReport.NOTHING;
+
+    /**
+     * The sources that the outlier stage reads. None of these may block.
+     *
+     * @param balancing what the proxy's own configuration says about a service
+     * @param haproxy the latest counters of HAProxy's servers; empty: there are none
+     * @param traefik the latest counters of Traefik's services, by their full names
+     * @param routers the services under which Traefik counts the requests of each router of another provider
+     * @param routerCounts the latest counters of those routers, by their short names
+     * @param unlikeGuards the services whose copies may let in different visitors
+     */
+    public record Inputs(
+            Supplier<BackendsInRotation> rotation,
+            HealthTracker health,
+            Function<Service, PoolBalancingConfig> balancing,
+            Supplier<Optional<Map<BackendId, ResponseCounts>>> haproxy,
+            Supplier<Optional<Map<String, ResponseCounts>>> traefik,
+            Runnable readTraefikSoon,
+            Supplier<Map<String, List<String>>> routers,
+            Supplier<Optional<Map<String, ResponseCounts>>> routerCounts,
+            Supplier<Set<ServiceName>> unlikeGuards,
+            SaturatedBackendAnnouncements fullCopies,
+            Prober prober) {}
+
+    /** Makes checks beside the schedule. */
+    public interface Prober {
+        /**
+         * Makes one check of a backend.
+         *
+         * @param request the backend with the check to make, and with an id that no other running check has
+         */
+        CompletionStage<ProbeResult> probe(Backend backend, Backend request);
+    }
+
+    /** Creates the stage. It runs {@code replan} whenever {@link #outliers()} has changed. */
+    public OutlierDetectionStage(Inputs inputs, Runnable replan, EventSink events) {
+        this.inputs = inputs;
+        this.faults = new PerServiceExceptionGuard(events);
+        this.pools = new PoolWeightTrackers(inputs, faults);
+        this.replan = replan;
+        this.events = events;
+        this.worker = new PeriodicWorker(
+                "outliers",
+                Duration.ofMinutes(1),
+                PACE,
+                Duration.ZERO,
+                () -> turn(watchTime()),
+                bug -> events.emit(Event.error("outlier_fault").reason(bug.toString())));
+    }
+
+    @Override
+    public List<PeriodicWorker> workers() {
+        return List.of(worker);
+    }
+
+    @Override
+    public void configure(Configuration running) {
+        settings = running.settings().healthChecks();
+    }
+
+    /** Returns the mean time of the backend's latest responses through this node's proxies; empty if none is known. */
+    public Optional<Integer> responseMicros(BackendId backend) {
+        return latencies.micros(backend);
+    }
+
+    /** Returns the sum of the backend's response times. It begins anew after a long time without requests. */
+    public ResponseTimes responseTotal(BackendId backend) {
+        return latencies.total(backend);
+    }
+
+    /** Returns the names of the services whose one backend on this node is ejected. */
+    public Set<String> ejectedCopies(Registry registry) {
+        return report.ejected().keySet().stream()
+                .filter(ejected -> registry.service(ejected.service()).stream()
+                        .flatMap(service -> service.backends().stream())
+                        .filter(Backend::local)
+                        .map(Backend::id)
+                        .toList()
+                        .equals(List.of(ejected)))
+                .map(ejected -> ejected.service().value())
+                .collect(Collectors.toSet());
+    }
+
+    /** Tells the stage that HAProxy's counters were read. Never blocks. */
+    public void onHaproxyRead() {
+        if (lively) {
+            worker.wake();
+        }
+    }
+
+    /** Returns a monotonic time, since a jump of the wall clock must neither end nor prolong an ejection. */
+    private static Instant watchTime() {
+        return Instant.EPOCH.plusNanos(System.nanoTime());
+    }
+
+    Duration turn(Instant now) {
+        BackendsInRotation rotation = inputs.rotation().get();
+        boolean due = !now.isBefore(nextWatch);
+        if (due) {
+            nextWatch = now.plus(watch(rotation, now));
+        }
+        pools.step(rotation, report.suspicions(), settings, due, now);
+        lively = pools.anyIsLively(now);
+        overloaded = pools.overloaded();
+        inputs.fullCopies().tell(pools.fillingUp());
+        Outliers next = pools.forPlan(report, now);
+        if (!next.equals(outliers)) {
+            next.spilloverSince(outliers).forEach(events::emit);
+            outliers = next;
+            replan.run();
+        }
+        if (next.shares().isEmpty()
+                && inputs.health().busy().isEmpty()
+                && watches.values().stream().allMatch(watch -> watch.isCalm(now))) {
+            worker.mayRest();
+        }
+        return Duration.between(now, nextWatch);
+    }
+
+    /** Judges the sites' failures, and returns the pause until the next time. */
+    private Duration watch(BackendsInRotation rotation, Instant now) {
+        count(rotation, now);
+        latencies.forgetOld(now);
+        watches.keySet()
+                .removeIf(service ->
+                        !settings.passive() || !isSite(rotation.services().get(service)));
+        asking.keySet().retainAll(watches.keySet());
+        faults.forEach(
+                watches,
+                now,
+                (service, watch) -> judge(
+                        watch,
+                        HealthyUndrainedBackends.of(
+                                Objects.requireNonNull(rotation.services().get(service)), inputs.health()::of),
+                        now));
+        watches.values().removeIf(watch -> watch.isIdle(now));
+        publish(OutlierReport.of(watches, now), rotation);
+        if (watches.values().stream().anyMatch(watch -> watch.isInAHurry(now))) {
+            inputs.readTraefikSoon().run();
+            return PACE.dividedBy(2);
+        }
+
+        return TimerCoalescer.pause(PACE);
+    }
+
+    private static boolean isSite(BackendsInRotation.@Nullable Members service) {
+        return service != null && service.service().section() == ServicesYamlSection.HTTP && !service.exclusive();
+    }
+
+    private void count(BackendsInRotation rotation, Instant now) {
+        haproxy.next(inputs.haproxy().get(), now).forEach((backend, outcomes) -> count(Set.of(backend), outcomes, now));
+        countInTraefik(traefik.next(inputs.traefik().get(), rotation, inputs.routers(), now), now);
+        Optional<Map<String, ResponseCounts>> routers = inputs.routerCounts().get();
+        if (!routers.equals(routerCounts)) {
+            routerCounts = routers;
+            suspectMiddlewares(middlewares.next(routers, inputs.traefik().get(), inputs.routers(), now), rotation, now);
+        }
+    }
+
+    private void countInTraefik(List<TraefikRequestsToBackendsMapper.Counted> grown, Instant now) {
+        for (TraefikRequestsToBackendsMapper.Counted counted : grown) {
+            count(counted.backends(), counted.outcomes(), now);
+            pools.countInTraefik(counted, now);
+            if (counted.backends().size() == 1 && counted.outcomes().answered() > 0) {
+                inputs.health().answeredVisitor(counted.backends().iterator().next(), traefikMovedAt);
+            }
+        }
+        // The reading may have waited for this turn.
+        traefikMovedAt = grown.isEmpty() ? traefikMovedAt : Instant.now().minus(PACE);
+    }
+
+    /** A guard that fails keeps its visitors out, so they move only to copies whose guards have the same names. */
+    private void suspectMiddlewares(Set<String> routers, BackendsInRotation rotation, Instant now) {
+        if (routers.isEmpty()) {
+            return;
+        }
+        Set<ServiceName> unlike = inputs.unlikeGuards().get();
+        rotation.services().values().stream()
+                .map(BackendsInRotation.Members::service)
+                .filter(service -> service.hasLocal() && !unlike.contains(service.name()))
+                .filter(service -> service.route()
+                        .map(DiscoveredRoute::router)
+                        .filter(routers::contains)
+                        .isPresent())
+                .forEach(service -> watches.computeIfAbsent(service.name(), _ -> new OutlierDetector())
+                        .failedInMiddleware(now));
+    }
+
+    private void count(Set<BackendId> backends, RequestOutcomes outcomes, Instant now) {
+        latencies.count(backends, outcomes.times(), now);
+        watches.computeIfAbsent(backends.iterator().next().service(), _ -> new OutlierDetector())
+                .count(now, backends, outcomes);
+    }
+
+    private void judge(OutlierDetector watch, HealthyUndrainedBackends twins, Instant now) {
+        ServiceName service = twins.service().name();
+        CompletableFuture<FrontPageProbeResults> asked = asking.get(service);
+        if (asked != null && asked.isDone()) {
+            watch.take(asked.join());
+            asking.keySet().remove(service);
+        }
+        watch.judge(twins, now);
+        if (watch.wantsFrontPages() && !asking.containsKey(service)) {
+            asking.put(service, FrontPageProbeResults.ask(twins, inputs.prober(), now));
+        }
+    }
+
+    private void publish(OutlierReport next, BackendsInRotation rotation) {
+        OutlierReport before = report;
+        report = next;
+
+        next.eventsSince(before)
+                .forEach(event -> events.emit(event.service()
+                        .map(service -> rotation.services().get(new ServiceName(service)))
+                        .flatMap(BackendsInRotation.Members::allMuted)
+                        .map(event::muted)
+                        .orElse(event)));
+    }
+
+    /**
+     * Returns which backends the next plan must take out, or give less weight, because of what visitors get there.
+     */
+    public Outliers outliers() {
+        return outliers;
+    }
+
+    @Override
+    public List<Cause> causes(Instant now) {
+        return Stream.concat(
+                        report.causes(now, watchTime()).stream(),
+                        overloaded.entrySet().stream()
+                                .map(pool -> PoolWeightTrackers.overload(pool.getKey(), pool.getValue(), now)))
+                .toList();
+    }
+
+    /** Returns the sites of which many requests fail while no backend is to blame. */
+    public Map<ServiceName, SiteWideErrorRate> errors() {
+        return report.failing();
+    }
+
+    /** Adds the gauge, which has series only for ejected backends. */
+    public void register(DynamicSeriesMeters meters) {
+        meters.gauges(
+                "outrider.backend.ejected",
+                "1 while the backend is ejected, or gets only test traffic, because it failed clients'"
+                        + " requests and another copy did not.",
+                () -> report.ejected().keySet().stream()
+                        .collect(Collectors.toMap(
+                                backend -> Tags.of(
+                                        "service",
+                                        backend.service().value(),
+                                        "backend",
+                                        backend.endpoint().toString()),
+                                _ -> 1)));
+    }
+}

@@ -1,0 +1,64 @@
+package org.bolabaden.outrider.report.siteprobes;
+
+import org.bolabaden.outrider.health.outliers.SiteWideErrorRate;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
+
+/** Says what to do about a request that was not answered well. It guesses no cause. */
+final class FailedProbeAdvice {
+
+    private FailedProbeAdvice() {}
+
+    static String ofFailure(ProxyRoute way) {
+        if (way.is(ProxyRoute.Trait.HAND_WRITTEN)) {
+            return "This route worked before, so look at the last change to haproxy.cfg, and at the"
+                    + " servers' logs. If the service has moved on purpose, its next client request clears"
+                    + " this warning.";
+        }
+        return "Read the logs of " + way.proxy() + " and of the application, and test each address in the"
+                + " request path from "
+                + way.proxy() + "'s network.";
+    }
+
+    static RouteHealthObservation ofLostVisitors(ProxyRoute way) {
+        return way.known()
+                .with(
+                        way.isPort()
+                                ? RouteHealthObservation.Result.PARTLY_FAILED
+                                : RouteHealthObservation.Result.FAILED,
+                        RequestPathStep.CONTAINER,
+                        way.isPort()
+                                ? "the server takes connections, but clients keep sending data and get none back"
+                                : "several requests in a row have failed, and none has succeeded since",
+                        "Check that the application still answers, and read its log. The next successful request clears this.")
+                .met();
+    }
+
+    static RouteHealthObservation ofErrors(ProxyRoute way, SiteWideErrorRate errors) {
+        return way.known()
+                .with(
+                        RouteHealthObservation.Result.ERRORS,
+                        RequestPathStep.CONTAINER,
+                        "its checks pass, but " + errors.words(),
+                        "Look at the application's log, and at what it depends on, such as its database.")
+                .met();
+    }
+
+    static String toVerify(ProxyRoute way, SiteProbeResult answer) {
+        if (answer.hadNoConnection()) {
+            return "If " + way.proxy()
+                    + " listens in a separate network namespace, run Outrider in the same one,"
+                    + " for example with 'network_mode: host' for both.";
+        }
+        if (way.known().host().isEmpty()) {
+            return "Connect with the service's own client, and read the server's log if that fails too.";
+        }
+        if (way.is(ProxyRoute.Trait.HAND_WRITTEN)) {
+            return "The next client request verifies the route. To have Outrider probe it, set 'hosts: [NAME]'"
+                    + " in services.yaml to the name that clients use.";
+        }
+        return "If clients get the same response, read the application's log. Otherwise name a page that"
+                + " works, by the label 'outrider.check=/PAGE'"
+                + " or by 'check: {path: /PAGE}' in services.yaml. 'outrider.check=off' disables the probes.";
+    }
+}

@@ -1,0 +1,104 @@
+package org.bolabaden.outrider.report.siteprobes;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.haproxy.BackendBindsAndTrafficReader;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
+import org.bolabaden.outrider.fleet.routing.ExpectedServicesCalculator;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.PlanToApply;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation.Result;
+import org.bolabaden.outrider.report.verdict.ServiceHostNameIndex;
+import org.bolabaden.outrider.report.verdict.VerdictInput;
+
+/** Lists the routes of all wanted names through this node's proxies. Pure. */
+final class ProxyRouteFinder {
+
+    private ProxyRouteFinder() {}
+
+    /**
+     * Returns at least one route for each service, and for each other host that a router of this node asks for.
+     *
+     * @param traefik empty if Traefik's API does not answer
+     * @param haproxy empty if HAProxy's socket does not answer, or takes no commands
+     */
+    static List<ProxyRoute> of(
+            PlanToApply update,
+            Optional<TraefikRouteFinder> traefik,
+            Optional<BackendBindsAndTrafficReader.Reading> haproxy) {
+        NodeSettings settings = update.running().settings();
+        Plan plan = update.plan();
+        Map<String, List<Service>> byHost = ServiceHostNameIndex.of(ExpectedServicesCalculator.of(plan));
+        boolean forTraefik =
+                settings.templates().stream().anyMatch(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK);
+        List<ProxyRoute> all = new ArrayList<>();
+        for (ServicePlan planned : plan.services().values()) {
+            Service service = planned.service();
+            ProbedService visited = ProbedService.of(planned, byHost);
+            boolean byTraefik =
+                    service.route().isPresent() || (forTraefik && service.section() == ServicesYamlSection.HTTP);
+            List<ProxyRoute> ways = new ArrayList<>();
+            if (byTraefik) {
+                traefik.ifPresent(proxy -> proxy.of(visited).forEach(ways::add));
+            }
+            if (service.route().isEmpty()) {
+                haproxy.ifPresent(read ->
+                        new HaproxyRouteFinder(settings, read).of(visited).forEach(ways::add));
+            }
+            if (ways.isEmpty()) {
+                ways.add(unseen(visited.name(), byTraefik, settings, haproxy.isPresent()));
+            }
+            if (service.route().isEmpty()) {
+                RouteUpstreamProbeTargets application = visited.written();
+                ways.replaceAll(way -> way.endingAt(application));
+            }
+            all.addAll(ways);
+        }
+        traefik.ifPresent(proxy ->
+                proxy.ofOtherNames(PlannedRouting.of(plan), byHost.keySet()).forEach(all::add));
+        return settings.healthChecks().frontDoor().isPresent()
+                ? all
+                : all.stream().map(ProxyRouteFinder::switchedOff).toList();
+    }
+
+    private static ProxyRoute unseen(String name, boolean byTraefik, NodeSettings settings, boolean haproxyAnswers) {
+        if (byTraefik) {
+            return unverified(
+                    name,
+                    "Outrider cannot see what Traefik has loaded",
+                    "Switch on Traefik's API, and write its address into watcher.yaml, as in 'traefik: {api: \"http://127.0.0.1:8080\"}'.");
+        }
+        if (settings.haproxy().socket().isEmpty()) {
+            return unverified(
+                    name,
+                    "Outrider is not connected to a proxy that serves it",
+                    "Write HAProxy's runtime socket into watcher.yaml, as in 'haproxy: {socket: /run/haproxy/admin.sock}'.");
+        }
+        // A socket that fails has a cause of its own, with the remedy.
+        return haproxyAnswers
+                ? unverified(
+                        name,
+                        "HAProxy has no backend for it",
+                        "Name its backend in haproxy.cfg after the service,"
+                                + " or add a template for it to watcher.yaml.")
+                : ProxyRoute.pending(VerdictInput.HAPROXY, name, "");
+    }
+
+    private static ProxyRoute switchedOff(ProxyRoute way) {
+        return unverified(
+                way.known().name(),
+                "this node does not probe its own proxies",
+                "Write 'health_checks: {front_door: on}' into watcher.yaml.");
+    }
+
+    private static ProxyRoute unverified(String name, String why, String next) {
+        return ProxyRoute.of("", name, "", Result.UNVERIFIED, why, next);
+    }
+}

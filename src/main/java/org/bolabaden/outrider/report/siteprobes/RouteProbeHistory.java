@@ -1,0 +1,338 @@
+package org.bolabaden.outrider.report.siteprobes;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.health.outliers.SiteWideErrorRate;
+import org.bolabaden.outrider.report.siteprobes.ProxyRoute.Trait;
+import org.bolabaden.outrider.report.siteprobes.SiteProbeResult.Kind;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
+import org.bolabaden.outrider.report.verdict.RouteHealthObservation.Result;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one record of evidence for a route: Outrider's own requests, and what its visitors get. Time is an argument. Not thread-safe.
+ *
+ * <p>A route is asked for each {@link ProbeTrigger reason}, and a failed request is repeated until it is answered. {@link RouteProbeSchedule} has the
+ * requests that are open, and {@link RouteHealthEvaluator} says what the record shows.
+ */
+final class RouteProbeHistory {
+    // Traefik loads a changed file after up to 2 s. The wait also keeps the request out of a failover.
+    private static final Duration SETTLING = Duration.ofSeconds(3);
+    // The last answer counts for this long after the next request is due, so that a harmless change shows nowhere.
+    private static final Duration GRACE = Duration.ofSeconds(6);
+    // The measured errors of a site may be this old.
+    private static final Duration OLDEST_ERRORS = Duration.ofSeconds(40);
+    private static final Duration PROMPT = Duration.ofMillis(1_500);
+    private final RouteTrafficTracker visitors = new RouteTrafficTracker();
+    private final ProbeSuccessHistory worked = new ProbeSuccessHistory();
+    private final RouteProbeSchedule requests = new RouteProbeSchedule();
+    private ProxyRoute way;
+    private Instant changed;
+    private Instant graceEnd = Instant.MIN;
+    // When the proxy last counted errors that are explained: an own request's, or those of a time without a backend.
+    private Instant explainedAt = Instant.MIN;
+    private Instant recoveredAt = Instant.MIN;
+    private boolean reached;
+    private boolean pageless;
+    private Optional<SiteWideErrorRate> errors = Optional.empty();
+    private RouteHealthEvaluator.@Nullable Exchange good;
+    private @Nullable ProbeFailureStreak failure;
+    private RouteHealthObservation shown;
+
+    RouteProbeHistory(ProxyRoute way, Instant now) {
+        this.way = way;
+        this.changed = now;
+        this.shown = way.known();
+        ask(ProbeTrigger.CHANGE, now, GRACE);
+    }
+
+    ProxyRoute way() {
+        return way;
+    }
+
+    RouteTrafficTracker visitors() {
+        return visitors;
+    }
+
+    ProbeSuccessHistory worked() {
+        return worked;
+    }
+
+    Instant answeredAt() {
+        return requests.answeredAt();
+    }
+
+    Instant recoveredAt() {
+        return recoveredAt;
+    }
+
+    /** Takes the route as it is now. A failure stands until a request shows its end. */
+    void follow(ProxyRoute next, Instant now) {
+        if (next.equals(way)) {
+            return;
+        }
+        if (way.is(Trait.SHIELDED) && !next.is(Trait.SHIELDED) && next.is(Trait.OWN_CONTAINER)) {
+            worked.forget();
+        }
+        explainedAt = way.isIdle() && worked.any() ? now : explainedAt;
+        way = next;
+        changed = now;
+        requests.outdate();
+        pageless = false;
+        good = null;
+        if (way.isIdle()) {
+            requests.sendNoMore();
+        }
+        visitors.forgetFailures();
+        if (shown.result() != Result.FAILED || requestsOf(requests.round(), now).isEmpty()) {
+            failure = null;
+            requests.continueAs(ProbeTrigger.CHANGE);
+        }
+        ask(ProbeTrigger.CHANGE, shown.result().passes() ? now.plus(SETTLING) : now, GRACE);
+    }
+
+    /** Has the route asked. The last answer counts for the grace after that time. */
+    private void ask(ProbeTrigger reason, Instant at, Duration grace) {
+        ProbeTrigger next = Collections.max(List.of(requests.round(), reason));
+        if (shown.result().passes() && graceEnd.equals(Instant.MIN)) {
+            graceEnd = at.plus(grace);
+        }
+        if (!requestsOf(next, at).isEmpty()) {
+            requests.begin(next, at);
+            good = null;
+        }
+    }
+
+    private List<SiteProbe> requestsOf(ProbeTrigger reason, Instant now) {
+        // The clients of a hand-written HAProxy still come where it used to answer, whatever its file says now.
+        Optional<SiteProbe> atProxy =
+                way.is(Trait.HAND_WRITTEN) ? worked.atProxy().or(way::visit) : way.visit();
+        boolean throughLogin = !way.is(Trait.SHIELDED) || failure != null || requests.mayAskLogin(now);
+        if (way.isIdle()) {
+            return List.of();
+        }
+        return failure != null || requests.unauthorized().allows(reason)
+                ? reason.requests(way, atProxy, throughLogin)
+                : ProbeTrigger.REST.requests(way, atProxy, false).stream()
+                        .filter(visit -> !way.reachesApplication(visit))
+                        .toList();
+    }
+
+    /** Returns true if the route has a request that has worked, and has not been probed since that time. */
+    boolean isQuietSince(Instant time) {
+        return good != null
+                && !pageless
+                && !requests.areOpen()
+                && !answeredAt().isAfter(time)
+                && !requestsOf(ProbeTrigger.REST, time).isEmpty();
+    }
+
+    /** Repeats the request that has worked. Its last answer counts meanwhile. */
+    void repeat(Instant now) {
+        requests.sendAt(now);
+    }
+
+    /** Asks at once for an operator, unless an answer has just come. */
+    void askNow(Instant now) {
+        if (!way.isPort() && !pageless && now.isAfter(answeredAt().plus(PROMPT))) {
+            ask(ProbeTrigger.EXPLAIN, now, PROMPT);
+        }
+    }
+
+    /** Takes the proxy's counters, and returns true if they have changed. */
+    boolean count(ClientRequestCounts total, Instant now) {
+        if (total.equals(visitors.total())) {
+            return false;
+        }
+        if (way.is(Trait.HAND_WRITTEN)
+                && good != null
+                && total.served() == 0
+                && visitors.total().served() > 0) {
+            // After a reload or "clear counters", the counters no longer show where the last request went.
+            ask(ProbeTrigger.CHANGE, now.plus(SETTLING), GRACE);
+        }
+        ClientRequestCounts grown = visitors.read(total, now);
+        if (grown.equals(ClientRequestCounts.NONE) || way.isIdle()) {
+            return true;
+        }
+        if (!way.isPort()) {
+            visitors.count(grown, now);
+        }
+        if (visitors.noteFirstError(grown, now) && way.isProbedAtRest() && isQuietSince(now)) {
+            repeat(now);
+        }
+        if (failure == null) {
+            if (grown.failed() * 3 > grown.served()) {
+                doubt(ProbeTrigger.DOUBT, now);
+            }
+        } else if (grown.served() > grown.failed()
+                && now.minus(RouteHealthEvaluator.LASTING).isAfter(failure.first())) {
+            // The counters are seconds old, and may at first still show visitors from before the failure.
+            failure = failure.beside(failure.served() + grown.served());
+        } else if (visitors.keepFailing(RouteHealthEvaluator.SOME, now)) {
+            failure = failure.beside(0);
+        }
+        return true;
+    }
+
+    /** Takes the errors that were measured for the whole site. They count unless they may all be explained. */
+    void measure(Optional<SiteWideErrorRate> measured, Instant now) {
+        errors = measured.filter(
+                _ -> !way.isIdle() && (haveVisitorsFailed(now) || now.isAfter(explainedAt.plus(OLDEST_ERRORS))));
+        if (errors.isPresent() && failure == null) {
+            doubt(errors.get().most() ? ProbeTrigger.SECOND_OPINION : ProbeTrigger.DOUBT, now);
+        }
+    }
+
+    /** The first readings after a change still show the time before it. */
+    private boolean haveVisitorsFailed(Instant now) {
+        return visitors.failedWithin(
+                Collections.min(
+                        List.of(OLDEST_ERRORS, Duration.between(changed.plus(RouteHealthEvaluator.LASTING), now))),
+                now);
+    }
+
+    private void doubt(ProbeTrigger reason, Instant now) {
+        if (!pageless || visitors.keepFailing(RouteHealthEvaluator.SOME, now)) {
+            ask(reason, Collections.max(List.of(now, answeredAt().plus(RouteHealthEvaluator.LASTING))), GRACE);
+        }
+    }
+
+    boolean isDue(Instant now) {
+        return requests.isDue(now);
+    }
+
+    /** Returns true while a request is under way, or should be. */
+    boolean awaitsAnswer(Instant now) {
+        return requests.awaitAnswer(now);
+    }
+
+    /** Returns when a request that has worked began to fail; empty if none fails. */
+    Optional<Instant> failingSince() {
+        return Optional.ofNullable(failure).filter(ProbeFailureStreak::real).map(ProbeFailureStreak::first);
+    }
+
+    /** Returns true if the failure is in the verdict, and nothing on the route has changed since the last request. */
+    boolean isKnownToFail() {
+        return failure != null
+                && !requests.isRoundUnfinished()
+                && shown.result() == Result.FAILED
+                && answeredAt().isAfter(changed);
+    }
+
+    /** Returns the request that is due, whose answer must be given to {@link #take}. */
+    Optional<SiteProbe> next(Instant now) {
+        return isDue(now) ? requests.send(requestsOf(requests.round(), now)) : Optional.empty();
+    }
+
+    /** Takes the answer to the request that {@link #next} has returned. */
+    void take(SiteProbeResult received, Instant now) {
+        requests.answered(received, now).ifPresent(visit -> take(visit, received, now));
+    }
+
+    private void take(SiteProbe visit, SiteProbeResult received, Instant now) {
+        explainedAt = received.isGood() || visit.isDirect() ? explainedAt : now;
+        SiteProbeResult answer = worked.weigh(way, visit, received);
+        requests.countUnauthorized(way, visit, answer);
+        if (way.isFrontPage(visit) ? answer.isServerError() : !answer.isGood()) {
+            fail(visit, answer, now);
+        } else {
+            pass(visit, answer, now);
+        }
+    }
+
+    private void pass(SiteProbe visit, SiteProbeResult answer, Instant now) {
+        boolean answered = answer.kind() == Kind.ANSWERED;
+        if (!way.isFrontPage(visit)) {
+            good = answered || good == null ? new RouteHealthEvaluator.Exchange(visit, answer) : good;
+            reached = way.reachesApplication(visit) ? answered : reached;
+
+            if (answered && !way.is(Trait.HAND_WRITTEN)) {
+                worked.add(visit, answer);
+            }
+        }
+        if (requests.isRoundUnfinished()) {
+            requests.sendAt(now);
+            return;
+        }
+        if (failure != null || (reached && !way.isPort() && visitors.areLost())) {
+            visitors.forgetFailures();
+            errors = Optional.empty();
+        }
+        recoveredAt = worked.wasDown() ? now : recoveredAt;
+        worked.down(false);
+        failure = null;
+        pageless = false;
+        requests.continueAs(ProbeTrigger.REST);
+        if (shown.result() == Result.FAILED) {
+            // The counters still show the outage's errors. The next probe that they bring on must not hide this answer.
+            shown = evidence(now);
+        }
+    }
+
+    private void fail(SiteProbe visit, SiteProbeResult answer, Instant now) {
+        ProbeFailureStreak next = ProbeFailureStreak.of(
+                visit, answer, way.isFrontPage(visit) || worked.isFailure(way, visit, answer, visitors.total()), now);
+        failure = failure == null ? next : failure.then(next);
+        good = null;
+        requests.startOver();
+        boolean meetsGuard = !visit.isDirect()
+                && (way.is(Trait.ONLY_IN_DOUBT) || !visit.terms().awake().isEmpty());
+        requests.sendAt(failure.real() || !meetsGuard ? now.plus(failure.pause()) : Instant.MAX);
+        if (!visit.terms().logins().isEmpty()) {
+            requests.continueAs(ProbeTrigger.CHANGE);
+        }
+        if (requests.round() == ProbeTrigger.EXPLAIN) {
+            graceEnd = Instant.MIN;
+        }
+    }
+
+    /** Returns true if the evidence cannot change by time alone. */
+    boolean isAtRest(Instant now) {
+        return !requests.awaitAnswer(now.plus(GRACE))
+                && errors.isEmpty()
+                && graceEnd.equals(Instant.MIN)
+                && (shown.result() != Result.PENDING || way.isIdle());
+    }
+
+    RouteHealthObservation evidence(Instant now) {
+        RouteHealthEvaluator judge = new RouteHealthEvaluator(way, visitors, worked, requests, shown, changed, now);
+        RouteHealthObservation asked = ofRequests(judge);
+        if (judge.areVisitorsLost(failure, errors, reached)) {
+            visitors.giveUp();
+        }
+        RouteHealthObservation found = judge.withVisitors(asked, errors, failure != null);
+        if (found.result() != Result.PENDING || !now.isBefore(graceEnd)) {
+            shown = found;
+            graceEnd = Instant.MIN;
+        }
+        return shown;
+    }
+
+    private RouteHealthObservation ofRequests(RouteHealthEvaluator judge) {
+        if (failure != null && judge.isUnlikeVisitors(failure)) {
+            dropRequest(failure);
+            return judge.servedVisitors();
+        }
+        if (failure == null) {
+            return pageless ? judge.servedVisitors() : judge.ofAnswer(good);
+        }
+        return judge.ofFailure(failure);
+    }
+
+    /** The visitors are the evidence until they fail or the route changes. */
+    private void dropRequest(ProbeFailureStreak failing) {
+        failure = null;
+        requests.continueAs(ProbeTrigger.REST);
+        if (way.isFrontPage(failing.visit())) {
+            requests.sendAt(failing.last());
+        } else {
+            worked.forget();
+            pageless = true;
+            requests.sendNoMore();
+        }
+    }
+}
