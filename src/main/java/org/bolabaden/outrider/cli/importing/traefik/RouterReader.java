@@ -67,7 +67,7 @@ final class RouterReader {
         if (!router.enabled()) {
             return Optional.of("Traefik has disabled it");
         }
-        return entrances.isEmpty() ? Optional.of("its entry point redirects all its requests") : Optional.empty();
+        return entrances.isEmpty() ? Optional.of("the entry point redirects every request before this router gets it") : Optional.empty();
     }
 
     private Optional<String> redirect() {
