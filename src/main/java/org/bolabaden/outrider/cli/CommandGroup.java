@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.cli;
 
 import java.util.List;
-import org.bolabaden.outrider.cli.change.ForgetServiceCommand;
 import org.bolabaden.outrider.cli.change.ForgetPrimaryCommand;
+import org.bolabaden.outrider.cli.change.ForgetServiceCommand;
 import org.bolabaden.outrider.cli.change.RedeployCommand;
 import org.bolabaden.outrider.cli.change.RenderCommand;
 import org.bolabaden.outrider.cli.change.RollbackCommand;

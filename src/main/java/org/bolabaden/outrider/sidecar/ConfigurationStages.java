@@ -60,7 +60,8 @@ record ConfigurationStages(
         PeerReportTracker peers = new PeerReportTracker(
                 context.vertx(), context.settings(), later.peerInputs(), later.peerFollowers(), events, clock);
         LocalRegistryReplica replica = new LocalRegistryReplica(launch.files, state);
-        RegistryChangeGuard guard = new HarmfulRegistryEditGuard(replica, distribution::isByPeers, peers.membership()::known);
+        RegistryChangeGuard guard =
+                new HarmfulRegistryEditGuard(replica, distribution::isByPeers, peers.membership()::known);
         RegistryReloader registry = distribution.explaining(() -> new RegistryReloader(
                 launch.files,
                 history,
@@ -83,7 +84,8 @@ record ConfigurationStages(
                 peers::facts,
                 () -> PeerLiveness.of(peers.fleet()),
                 drains::inForce,
-                decided -> ActiveCopyEligibilityEvaluator.of(decided, later::verdict, drains.inForce(), clock.instant()),
+                decided ->
+                        ActiveCopyEligibilityEvaluator.of(decided, later::verdict, drains.inForce(), clock.instant()),
                 files::authoritiesFault,
                 files,
                 later::onTraefik,

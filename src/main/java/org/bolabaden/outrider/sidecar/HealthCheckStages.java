@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
-import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.containerhealth.RedundantCheckFilter;
 import org.bolabaden.outrider.fleet.peers.HealthCheckDeduplicator;
-import org.bolabaden.outrider.health.followed.HaproxyFallThresholdGuards;
 import org.bolabaden.outrider.health.followed.HaproxyAndOwnCheckReconcilers;
+import org.bolabaden.outrider.health.followed.HaproxyFallThresholdGuards;
 import org.bolabaden.outrider.health.followed.HaproxyServerReport;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeMetrics;
@@ -62,7 +62,8 @@ record HealthCheckStages(
         }
     }
 
-    static HealthCheckStages of(CommonComponentDependencies context, ConfigurationStages configuration, LateBoundComponentCalls later) {
+    static HealthCheckStages of(
+            CommonComponentDependencies context, ConfigurationStages configuration, LateBoundComponentCalls later) {
         NodeSettings settings = context.settings();
         ReachabilityProber witnesses =
                 new ReachabilityProber(context.events(), configuration::running, later::health, later::engine);

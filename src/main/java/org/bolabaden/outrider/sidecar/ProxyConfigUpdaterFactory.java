@@ -87,7 +87,8 @@ public final class ProxyConfigUpdaterFactory {
                 Map.of(
                         ProxyKind.HAPROXY,
                         stage.isPresent()
-                                ? new CounterSavingReloadStrategy(reload, stage.get().requests())
+                                ? new CounterSavingReloadStrategy(
+                                        reload, stage.get().requests())
                                 : reload),
                 commands,
                 lateVerdict,
@@ -96,7 +97,8 @@ public final class ProxyConfigUpdaterFactory {
     }
 
     /** Returns the outputs for a command, which has no metrics and no runtime applier. */
-    public static ConfigFileUpdater outputs(NodeSettings settings, EventSink events, PolledTraefikRouterPlanProvider traefik) {
+    public static ConfigFileUpdater outputs(
+            NodeSettings settings, EventSink events, PolledTraefikRouterPlanProvider traefik) {
         MeterRegistry unread = new SimpleMeterRegistry();
         return endingWithUs(outputs(
                 settings,

@@ -72,9 +72,8 @@ public final class SidecarLaunchInputs {
 
     private Optional<LoadedRegistry> read() {
         try {
-            boolean pulledFirst = files.distribution()
-                    .flatMap(ServicesYamlSyncSettings::git)
-                    .isPresent();
+            boolean pulledFirst =
+                    files.distribution().flatMap(ServicesYamlSyncSettings::git).isPresent();
             return pulledFirst ? Optional.empty() : Optional.of(files.load(settings));
         } catch (ConfigurationException mistakes) {
             // Not reported here: the registry stage then loads the files itself, and handles the same mistakes.

@@ -48,10 +48,6 @@ import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.plan.ReplanRequest;
-import org.bolabaden.outrider.report.siteprobes.CertificateChangeRecheck;
-import org.bolabaden.outrider.report.siteprobes.MissingDnsRecordCheck;
-import org.bolabaden.outrider.report.siteprobes.RouteAndCertificateCheckStage;
-import org.bolabaden.outrider.report.siteprobes.RouteMonitor;
 import org.bolabaden.outrider.report.history.HistoryRecordingStage;
 import org.bolabaden.outrider.report.notify.send.DeliveryCounts;
 import org.bolabaden.outrider.report.notify.send.MessageSender;
@@ -59,6 +55,10 @@ import org.bolabaden.outrider.report.notify.send.NotificationDispatcher;
 import org.bolabaden.outrider.report.notify.send.PeerDeliverySync;
 import org.bolabaden.outrider.report.notify.send.UncleanStopNotifier;
 import org.bolabaden.outrider.report.otlp.BackgroundOtlpExporter;
+import org.bolabaden.outrider.report.siteprobes.CertificateChangeRecheck;
+import org.bolabaden.outrider.report.siteprobes.MissingDnsRecordCheck;
+import org.bolabaden.outrider.report.siteprobes.RouteAndCertificateCheckStage;
+import org.bolabaden.outrider.report.siteprobes.RouteMonitor;
 import org.bolabaden.outrider.report.stages.ComponentFailureTracker;
 import org.bolabaden.outrider.report.stages.OperatorCommandExecutor;
 import org.bolabaden.outrider.report.stages.ServicesMissingFromProxies;
@@ -118,7 +118,8 @@ class SidecarWiring {
         boolean upgraded = OutriderUpgradeDetector.ranHere(settings.stateDir());
 
         ServicesExpectedAfterRestore.keepWanted(settings.node(), settings.stateDir(), events, clock.instant());
-        CommonComponentDependencies context = new CommonComponentDependencies(settings, clock, events, meters, vertx, readers);
+        CommonComponentDependencies context =
+                new CommonComponentDependencies(settings, clock, events, meters, vertx, readers);
         LateBoundComponentCalls later = new LateBoundComponentCalls(this::stages, this::checks, running);
         ConfigurationStages configuration = ConfigurationStages.of(context, launch, read, later);
         PlannerThread planner = new PlannerThread(this::plan, events);
@@ -188,8 +189,8 @@ class SidecarWiring {
                 running::heartbeats);
 
         planning = new PlanLoop(plans, stages);
-        prometheus.sample(
-                ComponentMetricsRegistrar.sampled(stages, proxies.traefikMetrics(), certificates.orders(), published, meters));
+        prometheus.sample(ComponentMetricsRegistrar.sampled(
+                stages, proxies.traefikMetrics(), certificates.orders(), published, meters));
         ComponentMetricsRegistrar.register(stages, checks.engine(), meters);
         series = ComponentMetricsRegistrar.series(stages, proxies.traefikMetrics());
         running.addAll(inOrder(context, configuration, proxies.feedback(), certificates.orders()));

@@ -12,8 +12,8 @@ import org.bolabaden.outrider.apply.proxyfiles.RouterAndCertificateWriter;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.support.files.FileErrorMessages;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
+import org.bolabaden.outrider.support.files.FileErrorMessages;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -76,7 +76,8 @@ final class CertificateDeployer {
         return faults;
     }
 
-    private static Optional<CertificateFault> write(String proxy, Path place, FailureReportingStateWriter.Writing writing) {
+    private static Optional<CertificateFault> write(
+            String proxy, Path place, FailureReportingStateWriter.Writing writing) {
         try {
             writing.write();
             return Optional.empty();

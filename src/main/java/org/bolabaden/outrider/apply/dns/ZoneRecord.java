@@ -9,7 +9,8 @@ import java.net.InetAddress;
  * @param ttl in seconds
  * @param proxied whether clients come through the provider's proxy, which then sets the TTL itself
  */
-public record ZoneRecord(String id, RecordKey key, InetAddress address, int ttl, boolean proxied, RecordOwnerComment mark) {
+public record ZoneRecord(
+        String id, RecordKey key, InetAddress address, int ttl, boolean proxied, RecordOwnerComment mark) {
     /** Returns whether both records give resolvers the same answer, and go on doing so. */
     boolean saysTheSame(ZoneRecord other) {
         return address.equals(other.address)

@@ -126,8 +126,9 @@ public final class BackendBindsAndTrafficReader {
                         .map(ConfigLineTokenizer::of)
                         .filter(words -> words.size() > 1)
                         .toList();
-                List<Bind> bound =
-                        lines.stream().flatMap(BackendBindsAndTrafficReader::binds).toList();
+                List<Bind> bound = lines.stream()
+                        .flatMap(BackendBindsAndTrafficReader::binds)
+                        .toList();
                 lines.stream()
                         .filter(words -> Set.of("listen", "default_backend", "use_backend")
                                 .contains(words.getFirst()))

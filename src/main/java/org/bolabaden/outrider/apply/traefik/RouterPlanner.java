@@ -269,7 +269,8 @@ final class RouterPlanner {
         int length = new OfService(true, true, true, 0, except, middlewares)
                 .rule(rules.ofNames(service))
                 .length();
-        RouterPriorityPlanner.Rank rank = new RouterPriorityPlanner(service, hosts, taking, existing, notes::add).rank(length);
+        RouterPriorityPlanner.Rank rank =
+                new RouterPriorityPlanner(service, hosts, taking, existing, notes::add).rank(length);
         int priority = Math.max(rank.priority(), floor.above(hosts, rank.priority() == 0 ? length : rank.priority()));
         return new OfService(true, guarding.isEmpty(), harmless && rank.alone(), priority, except, middlewares);
     }
@@ -299,7 +300,8 @@ final class RouterPlanner {
                 : remedy(guard);
         // If services.yaml guards some paths of the host, requests for them are refused, since the user's router lacks
         // that guard.
-        boolean refused = new RouterPriorityPlanner(service, hosts(service), List.of(), existing, notes::add).guardsPaths();
+        boolean refused =
+                new RouterPriorityPlanner(service, hosts(service), List.of(), existing, notes::add).guardsPaths();
         notes.add(new Note(
                 service.name().value(),
                 true,

@@ -210,7 +210,9 @@ final class Redeployment {
             for (String one : drained) {
                 sidecar.put(
                         path(one),
-                        JsonNodeFactory.instance.objectNode().put("reason", FailedRedeployDrains.reason(target.name())));
+                        JsonNodeFactory.instance
+                                .objectNode()
+                                .put("reason", FailedRedeployDrains.reason(target.name())));
             }
             terminal.say("it stays drained on this node; to send it traffic anyway: " + undrainCommands());
         } catch (SidecarClient.RefusedException refused) {

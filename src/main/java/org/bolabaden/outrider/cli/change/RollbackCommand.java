@@ -6,15 +6,15 @@ import java.util.List;
 import org.bolabaden.outrider.apply.render.ConfigFileUpdater;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
-import org.bolabaden.outrider.cli.offline.OfflineProxyConfigPlan;
 import org.bolabaden.outrider.cli.offline.LoadedConfiguration;
+import org.bolabaden.outrider.cli.offline.OfflineProxyConfigPlan;
 import org.bolabaden.outrider.cli.offline.SidecarHaproxySocketLookup;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.running.RollbackPinnedRegistry;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
+import org.bolabaden.outrider.config.registry.running.RollbackPinnedRegistry;
 import org.bolabaden.outrider.config.registry.running.SavedRegistry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import picocli.CommandLine.Command;
@@ -75,7 +75,9 @@ public final class RollbackCommand extends JsonOutputBaseCommand {
                     .registry();
             OfflineProxyConfigPlan offline = OfflineProxyConfigPlan.of(new LoadedConfiguration(settings, pinned));
             return printer.print(ProgressSpinner.during(
-                    terminal, "rendering, checking and reloading", () -> offline.delivery(ConfigFileUpdater.Mode.NORMAL)));
+                    terminal,
+                    "rendering, checking and reloading",
+                    () -> offline.delivery(ConfigFileUpdater.Mode.NORMAL)));
         }
     }
 

@@ -81,7 +81,8 @@ public final class Demo {
     private Optional<DemoFleet> fleet(InstalledPrograms programs, Path directory, List<DemoNode> nodes) {
         if (options.proxy() != DemoProxyKind.haproxy) {
             if (programs.traefik().isPresent()) {
-                return Optional.of(new TraefikDemoFleet(programs.traefik().get(), programs.haproxy(), directory, nodes));
+                return Optional.of(
+                        new TraefikDemoFleet(programs.traefik().get(), programs.haproxy(), directory, nodes));
             }
             out.print("demo: " + InstalledPrograms.NO_TRAEFIK);
         }

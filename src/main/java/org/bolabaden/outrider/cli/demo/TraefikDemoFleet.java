@@ -10,7 +10,8 @@ import java.util.Optional;
  *
  * @param haproxy the program for the PROXY hop; empty if this machine has none
  */
-record TraefikDemoFleet(Path traefik, Optional<Path> haproxy, Path directory, List<DemoNode> nodes) implements DemoFleet {
+record TraefikDemoFleet(Path traefik, Optional<Path> haproxy, Path directory, List<DemoNode> nodes)
+        implements DemoFleet {
     @Override
     public List<Integer> ports() {
         return List.of(

@@ -127,9 +127,8 @@ public final class LintCommand extends JsonOutputBaseCommand {
             throws Exception {
         NodeSettings settings = files.settings();
         if (fetched.isEmpty()) {
-            boolean pulled = files.distribution()
-                    .flatMap(ServicesYamlSyncSettings::git)
-                    .isPresent();
+            boolean pulled =
+                    files.distribution().flatMap(ServicesYamlSyncSettings::git).isPresent();
             warn(List.of("services.yaml is not checked: "
                     + (pulled
                             ? "no commit was fetched from the git repository yet; 'outrider run' fetches it"
@@ -250,7 +249,8 @@ public final class LintCommand extends JsonOutputBaseCommand {
     }
 
     /** Returns a warning for the running HAProxy and for the running Traefik if its release is unsafe. */
-    private static List<String> releaseWarnings(Optional<ActualState> haproxy, PolledTraefikRouterPlanProvider traefik) {
+    private static List<String> releaseWarnings(
+            Optional<ActualState> haproxy, PolledTraefikRouterPlanProvider traefik) {
         VulnerableProxyVersions known = VulnerableProxyVersions.read();
         return Stream.of(
                         haproxy.flatMap(

@@ -59,8 +59,8 @@ final class LintPathResolver {
                 return false;
             }
             List<Path> parts = new ArrayList<>(List.of(Path.of(files.location(), "secrets.env")));
-            files.lint(
-                    registry -> parts.addAll(SecretFilePaths.of(settings, registry).values()));
+            files.lint(registry ->
+                    parts.addAll(SecretFilePaths.of(settings, registry).values()));
             parts.addAll(files.watched());
             settings.templates().forEach(template -> parts.add(Path.of(template.input())));
             return parts.stream().anyMatch(part -> isSame(part, file));

@@ -60,7 +60,8 @@ public final class ProbeCommand extends JsonOutputBaseCommand {
 
     private static boolean isStandby(Registry registry, Backend backend, Map<Backend, ProbeResult> results) {
         Service service = registry.service(backend.id().service()).orElseThrow();
-        return PrimaryStandbyCheckRecognizer.showsStandby(service, backend, Objects.requireNonNull(results.get(backend)))
+        return PrimaryStandbyCheckRecognizer.showsStandby(
+                        service, backend, Objects.requireNonNull(results.get(backend)))
                 && service.backends().stream()
                         .flatMap(other -> Stream.ofNullable(results.get(other)))
                         .anyMatch(ProbeResult::passed);

@@ -21,7 +21,12 @@ import picocli.CommandLine.Model.CommandSpec;
  * @param codes the control sequences for the terminal
  */
 public record Terminal(
-        PrintWriter out, PrintWriter err, boolean people, boolean errPeople, boolean colours, AnsiInjectionGuard codes) {
+        PrintWriter out,
+        PrintWriter err,
+        boolean people,
+        boolean errPeople,
+        boolean colours,
+        AnsiInjectionGuard codes) {
     public Terminal(PrintWriter out, PrintWriter err, boolean people, boolean errPeople, boolean colours) {
         this(out, err, people, errPeople, colours, AnsiInjectionGuard.PLAIN);
     }

@@ -50,7 +50,8 @@ record ContainerFailureDiagnosis(Kind kind, DiscoveredBackend name, RouteUpstrea
                                 .map(kind -> new ContainerFailureDiagnosis(kind, name, own)));
     }
 
-    private static Optional<Kind> kind(RouteUpstreamContainer own, BackendHealth health, List<ConsecutiveProbeFailures> ports) {
+    private static Optional<Kind> kind(
+            RouteUpstreamContainer own, BackendHealth health, List<ConsecutiveProbeFailures> ports) {
         if (health.verdict().status() != BackendVerdict.Status.DOWN) {
             // Traefik answers a failed handshake with 500, which passes the check as an application's answer would.
             return own.tls() && health.answer() == SERVER_ERROR ? Optional.of(Kind.NO_TLS) : Optional.empty();
@@ -59,18 +60,22 @@ record ContainerFailureDiagnosis(Kind kind, DiscoveredBackend name, RouteUpstrea
             return Optional.of(Kind.NO_SERVER);
         }
         if (ports.stream().allMatch(port -> port.failedBy(FailureReason.Kind.REFUSED))) {
-            return Optional.of(ports.stream().anyMatch(ConsecutiveProbeFailures::everPassed) ? Kind.CLOSED : Kind.NEVER_OPEN);
+            return Optional.of(
+                    ports.stream().anyMatch(ConsecutiveProbeFailures::everPassed) ? Kind.CLOSED : Kind.NEVER_OPEN);
         }
         if (ports.stream().allMatch(ContainerFailureDiagnosis::isSilent)) {
             return Optional.of(Kind.UNREACHABLE);
         }
-        if (ports.stream().anyMatch(ConsecutiveProbeFailures::passes) && ports.stream().anyMatch(port -> port.failures() > 1)) {
+        if (ports.stream().anyMatch(ConsecutiveProbeFailures::passes)
+                && ports.stream().anyMatch(port -> port.failures() > 1)) {
             return Optional.of(Kind.ONE_REPLICA);
         }
         boolean gateway = health.answer() == BAD_GATEWAY || health.answer() == GATEWAY_TIMEOUT;
         // An application that hangs up on a handshake makes Traefik answer 502.
         Kind kind = own.tls() && health.answer() == BAD_GATEWAY ? Kind.NO_TLS : Kind.NO_ANSWER;
-        return gateway && ports.stream().allMatch(ConsecutiveProbeFailures::passes) ? Optional.of(kind) : Optional.empty();
+        return gateway && ports.stream().allMatch(ConsecutiveProbeFailures::passes)
+                ? Optional.of(kind)
+                : Optional.empty();
     }
 
     private static boolean isSilent(ConsecutiveProbeFailures port) {

@@ -24,7 +24,11 @@ final class InferredCheckResults {
      * @param doubted whether the check was requested outside the schedule, as after a visitor's error
      */
     static Optional<ProbeResult> of(
-            ContainerProbeDecision advice, BackendHealth health, ConsecutiveProbeFailures greetings, boolean doubted, Instant now) {
+            ContainerProbeDecision advice,
+            BackendHealth health,
+            ConsecutiveProbeFailures greetings,
+            boolean doubted,
+            Instant now) {
         return switch (advice) {
             case ContainerProbeDecision.Dead(FailureReason why) -> Optional.of(failed(why, health, now));
             case ContainerProbeDecision.Well _ when !doubted && isWell(health) -> repeated(health, greetings, now);
@@ -55,7 +59,8 @@ final class InferredCheckResults {
      * Repeats the container's last result without a request. It gets the time of the last check of its node's Traefik,
      * since nothing newer is known about the network.
      */
-    private static Optional<ProbeResult> repeated(BackendHealth health, ConsecutiveProbeFailures greetings, Instant now) {
+    private static Optional<ProbeResult> repeated(
+            BackendHealth health, ConsecutiveProbeFailures greetings, Instant now) {
         if (health.certificateExpiry().filter(now::isAfter).isPresent()) {
             return Optional.empty();
         }

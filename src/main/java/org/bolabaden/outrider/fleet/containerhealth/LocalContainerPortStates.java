@@ -60,7 +60,8 @@ final class LocalContainerPortStates {
         boolean closely = behind.stream().anyMatch(DiscoveredBackend::twin)
                 && usual.interval().compareTo(Duration.ofSeconds(1)) >= 0;
         Duration interval = closely ? usual.interval().dividedBy(2) : usual.interval();
-        return ProbeTargetBackendFactory.of(SERVICE, port, new Check.Tcp(new Check.Schedule(interval, usual.timeout())));
+        return ProbeTargetBackendFactory.of(
+                SERVICE, port, new Check.Tcp(new Check.Schedule(interval, usual.timeout())));
     }
 
     ConsecutiveProbeFailures streak(Endpoint port) {

@@ -13,7 +13,8 @@ import org.bolabaden.outrider.support.names.HostName;
  *
  * @param ports the recent results of the TCP checks of the container's ports
  */
-record PassiveContainerHealth(RouteUpstreamContainer container, List<ConsecutiveProbeFailures> ports, ScaleToZeroDetector sleep) {
+record PassiveContainerHealth(
+        RouteUpstreamContainer container, List<ConsecutiveProbeFailures> ports, ScaleToZeroDetector sleep) {
     // What Traefik answers for a service without a healthy server.
     private static final FailureReason NO_SERVER = new FailureReason(Kind.STATUS, "503");
 

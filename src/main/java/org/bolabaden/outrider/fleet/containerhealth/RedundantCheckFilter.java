@@ -109,7 +109,8 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
      */
     @Override
     public synchronized void configure(Configuration running) {
-        looks = new ExpeditedHealthCheckScheduler(engine.get(), running.settings().healthChecks());
+        looks = new ExpeditedHealthCheckScheduler(
+                engine.get(), running.settings().healthChecks());
         edges.budgets().follow(running.registry().nameOf(running.settings().node()), edgesOf(running));
         follow();
         looks.soon(adviser.followed().stream()
@@ -311,7 +312,8 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     /** Returns why containers of this node do not serve, as far as their checks show it. Never blocks. */
     public List<SiteRequestPathFault> faults() {
         return symptoms.values().stream()
-                .map(symptom -> new ContainerFailureMessages(symptom, discovery.view().containers()).fault())
+                .map(symptom ->
+                        new ContainerFailureMessages(symptom, discovery.view().containers()).fault())
                 .sorted(Comparator.comparing(SiteRequestPathFault::host)
                         .thenComparing(fault -> fault.service().orElse("")))
                 .toList();

@@ -76,7 +76,8 @@ final class UnreadyReplicaFilter {
         }
     }
 
-    UnreadyReplicaFilter(Predicate<BackendId> isUp, Function<DiscoveredBackend, Map<Endpoint, ConsecutiveProbeFailures>> ports) {
+    UnreadyReplicaFilter(
+            Predicate<BackendId> isUp, Function<DiscoveredBackend, Map<Endpoint, ConsecutiveProbeFailures>> ports) {
         this.isUp = isUp;
         this.ports = ports;
     }

@@ -13,15 +13,15 @@ import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouteValidator;
-import org.bolabaden.outrider.fleet.discovery.advertised.WildcardHostRoutingGaps;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.MissingRouteGracePeriod;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.advertised.WildcardHostRoutingGaps;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
-import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
 import org.bolabaden.outrider.fleet.discovery.localroutes.NodePublicEntryPoints;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouterAdvertisingRules;
 import org.bolabaden.outrider.fleet.discovery.localroutes.TraefikForwardingSettingsReader;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
@@ -70,7 +70,8 @@ public final class LocalAdvertisedRoutes {
      *
      * @param newMark the mark of this node's requests, if that process had none
      */
-    public static LocalAdvertisedRoutes restored(Optional<NodeRouteAdvertisement> known, NodeToNodeRequestSecret newMark) {
+    public static LocalAdvertisedRoutes restored(
+            Optional<NodeRouteAdvertisement> known, NodeToNodeRequestSecret newMark) {
         return new LocalAdvertisedRoutes(
                 known.flatMap(NodeRouteAdvertisement::mark).orElse(newMark),
                 MissingRouteGracePeriod.NONE,

@@ -54,7 +54,8 @@ public record GoneServicesEvaluation(
      *
      * @param before the names that were gone at the last decision
      */
-    public static GoneServicesEvaluation of(Input fleet, FleetGoneServiceNotices ledger, GoneServices before, Instant now) {
+    public static GoneServicesEvaluation of(
+            Input fleet, FleetGoneServiceNotices ledger, GoneServices before, Instant now) {
         Map<String, RouteClaimOutcome> offers = fleet.offered().stream()
                 .collect(Collectors.toMap(
                         RouteClaimOutcome::copy,

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
@@ -104,10 +104,7 @@ public record Claim(
      * @param named its guards other than address lists; empty too if its node's release does not name them
      */
     public record Guard(
-            List<String> allowed,
-            AuthMiddlewarePresence middleware,
-            boolean byAddress,
-            List<AccessMiddleware> named) {
+            List<String> allowed, AuthMiddlewarePresence middleware, boolean byAddress, List<AccessMiddleware> named) {
         public static final Guard NONE = new Guard(List.of(), AuthMiddlewarePresence.NONE, false);
 
         /** The address list or the client certificates of a passed name. Only the rules for passed names compare them. */

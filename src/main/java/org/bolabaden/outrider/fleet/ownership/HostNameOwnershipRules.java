@@ -40,7 +40,8 @@ public record HostNameOwnershipRules(Registry files, DeadAndRenamedNodes nodes) 
                 .forEach((host, all) -> {
                     List<Claim> allowed = new ArrayList<>();
                     all.forEach(claim -> forbidden(claim).ifPresentOrElse(refused::add, () -> allowed.add(claim)));
-                    HostNameOwnership ofHost = new HostNameConflictResolver(allowed, listed(host.text()), nodes).decide();
+                    HostNameOwnership ofHost =
+                            new HostNameConflictResolver(allowed, listed(host.text()), nodes).decide();
                     served.addAll(ofHost.served());
                     refused.addAll(ofHost.refused());
                 });

@@ -9,7 +9,8 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /** An {@link AlertDeliveryReport} as JSON. What cannot be read counts as not delivered. */
 @RegisterForReflection(ignoreNested = false)
-record AlertDeliveryReportJson(String receiver, long ticket, List<DeliveredJson> delivered) implements SkipIfInvalidRecord {
+record AlertDeliveryReportJson(String receiver, long ticket, List<DeliveredJson> delivered)
+        implements SkipIfInvalidRecord {
     private static final int LONGEST_HASH = 64;
 
     record DeliveredJson(String problem, String incident, String phase, String level, int messages)

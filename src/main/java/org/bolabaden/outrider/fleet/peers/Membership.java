@@ -18,8 +18,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.ObservedFleetMembership;
 import org.bolabaden.outrider.config.registry.Node;
+import org.bolabaden.outrider.config.registry.ObservedFleetMembership;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -71,7 +71,8 @@ public final class Membership {
         this.events = events;
         this.clock = clock;
         this.file = new MemberListFile(stateDirectory);
-        this.stateWriter = new FailureReportingStateWriter(events, "after a restart, the removed nodes would not be known");
+        this.stateWriter =
+                new FailureReportingStateWriter(events, "after a restart, the removed nodes would not be known");
         this.settings = settings;
         this.ownAddresses = inputs.machine().get();
         this.roster = read();

@@ -123,8 +123,8 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
         this.exchange = new PeerReportCollector(vertx, token, this);
         this.store = new PeerStoreSync(vertx, inputs, events, clock, this::change);
         this.file = PeerReportsFile.in(stateDirectory);
-        this.stateWriter =
-                new FailureReportingStateWriter(events, "after a restart, the drains of unreachable peers would not be known");
+        this.stateWriter = new FailureReportingStateWriter(
+                events, "after a restart, the drains of unreachable peers would not be known");
         this.remembered = read();
         this.membership = new Membership(
                 first,

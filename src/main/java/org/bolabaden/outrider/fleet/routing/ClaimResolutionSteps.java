@@ -9,8 +9,8 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
-import org.bolabaden.outrider.fleet.discovery.TlsPassthroughDiscoveryAdapter;
 import org.bolabaden.outrider.fleet.discovery.LocalAdvertisedRoutes;
+import org.bolabaden.outrider.fleet.discovery.TlsPassthroughDiscoveryAdapter;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeRenameOrReaddressTracker;
@@ -21,10 +21,10 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthrough
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoutes;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
+import org.bolabaden.outrider.fleet.election.ElectionOutcome;
 import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.fleet.gone.GoneServicesEvaluation;
-import org.bolabaden.outrider.fleet.election.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
@@ -61,7 +61,10 @@ record ClaimResolutionSteps(
     }
 
     ServicesFromOutriderLabels labelled(
-            FleetAdvertisedRoutes offers, HostNameOwners owners, ElectionOutcome holdings, FleetGoneServiceNotices ledger) {
+            FleetAdvertisedRoutes offers,
+            HostNameOwners owners,
+            ElectionOutcome holdings,
+            FleetGoneServiceNotices ledger) {
         SavedContainersFile known = SavedContainersFile.binding(
                 offers.containers(), memory.ports, facts.own().freePorts());
         return steps.of(
@@ -80,14 +83,16 @@ record ClaimResolutionSteps(
             ElectedActiveBackendApplier turns) {
         DiscoveredServicesMergeResult.Input known = new DiscoveredServicesMergeResult.Input(
                 moves.offers(), own.containers(), choices.known(), facts.own().authorities(), turns.nodes());
-        return steps.of(ConfigWithDiscoveredServices.class, List.of(labelled.files(), choices, owners, known, turns), () -> {
-            Registry registry = labelled.files().registry();
-            FleetWideRoutes routes = FleetWideRoutes.of(owners.routes(), owners.ownership(), registry);
-            DiscoveredServicesMergeResult shared = turns.addTo(
-                    DiscoveredServicesMergeResult.of(files.settings(), registry, known, choices, routes),
-                    labelled.names());
-            return ConfigWithDiscoveredServices.of(labelled.files(), known, choices, shared, memory.state, facts.now());
-        });
+        return steps.of(
+                ConfigWithDiscoveredServices.class, List.of(labelled.files(), choices, owners, known, turns), () -> {
+                    Registry registry = labelled.files().registry();
+                    FleetWideRoutes routes = FleetWideRoutes.of(owners.routes(), owners.ownership(), registry);
+                    DiscoveredServicesMergeResult shared = turns.addTo(
+                            DiscoveredServicesMergeResult.of(files.settings(), registry, known, choices, routes),
+                            labelled.names());
+                    return ConfigWithDiscoveredServices.of(
+                            labelled.files(), known, choices, shared, memory.state, facts.now());
+                });
     }
 
     PassthroughRouting passed(

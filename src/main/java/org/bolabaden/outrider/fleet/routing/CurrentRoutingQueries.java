@@ -79,14 +79,20 @@ public final class CurrentRoutingQueries {
 
     /** Returns the labels of Outrider's own that give no working service on this node, with the reasons. */
     public List<NotReached> notReached() {
-        return routing.get().discovered().map(DiscoveryRoutingResult::notReached).orElse(List.of());
+        return routing.get()
+                .discovered()
+                .map(DiscoveryRoutingResult::notReached)
+                .orElse(List.of());
     }
 
     /** Returns why names that this node asks for have no working router in its Traefik; none while that cannot be read. */
     public List<SiteRequestPathFault> labelFaults() {
         return sources.poller.fault().isPresent()
                 ? List.of()
-                : routing.get().discovered().map(DiscoveryRoutingResult::labelFaults).orElse(List.of());
+                : routing.get()
+                        .discovered()
+                        .map(DiscoveryRoutingResult::labelFaults)
+                        .orElse(List.of());
     }
 
     /** Returns the names of the services that containers have by Outrider's own labels. */
@@ -99,7 +105,10 @@ public final class CurrentRoutingQueries {
 
     /** Returns the containers that run on this node; none if Docker is not read. */
     public List<Container> containers() {
-        return routing.get().discovered().map(DiscoveryRoutingResult::containers).orElse(List.of());
+        return routing.get()
+                .discovered()
+                .map(DiscoveryRoutingResult::containers)
+                .orElse(List.of());
     }
 
     /** Returns which containers stand behind this node's copies; none if Docker is not read. */
@@ -124,7 +133,8 @@ public final class CurrentRoutingQueries {
         RoutingDecision now = routing.get();
         return now.discovered()
                 .map(details -> details.taker(asked))
-                .orElseGet(() -> ConfigWithDiscoveredServices.ofFiles(now.running()).taker(List.of(), asked));
+                .orElseGet(() ->
+                        ConfigWithDiscoveredServices.ofFiles(now.running()).taker(List.of(), asked));
     }
 
     /** Returns what {@code outrider discovered} shows. */

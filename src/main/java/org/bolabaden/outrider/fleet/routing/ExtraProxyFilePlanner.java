@@ -67,7 +67,8 @@ final class ExtraProxyFilePlanner {
     }
 
     PlannedRouterCaAndDrainFiles with(Optional<PlannedRouterCaAndDrainFiles.Authorities> authorities) {
-        return new PlannedRouterCaAndDrainFiles(OutriderOwnedRouterFile.rendered(settings.templates()), routers, authorities);
+        return new PlannedRouterCaAndDrainFiles(
+                OutriderOwnedRouterFile.rendered(settings.templates()), routers, authorities);
     }
 
     private void keep(OutriderOwnedRouters wanted) {

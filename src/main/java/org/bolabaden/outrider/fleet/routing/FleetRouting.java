@@ -12,19 +12,19 @@ import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelayStatus;
 import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
-import org.bolabaden.outrider.fleet.discovery.hops.NodeRenameOrReaddressTracker;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeRenameOrReaddressTracker;
 import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
 import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.services.ImplicitReplicaPoolNotices;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.RouterLabelSettings;
+import org.bolabaden.outrider.fleet.election.ElectionOutcome;
+import org.bolabaden.outrider.fleet.election.HostClaimPrecedence;
 import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.fleet.gone.GoneServicesEvaluation;
-import org.bolabaden.outrider.fleet.election.ElectionOutcome;
-import org.bolabaden.outrider.fleet.election.HostClaimPrecedence;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.routing.names.RequestedHostsAndPorts;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
@@ -110,7 +110,8 @@ public final class FleetRouting {
     }
 
     private RoutingDecision decide() {
-        FleetAdvertisedRoutesCollector offering = new FleetAdvertisedRoutesCollector(facts, memory, files, members, steps);
+        FleetAdvertisedRoutesCollector offering =
+                new FleetAdvertisedRoutesCollector(facts, memory, files, members, steps);
         Optional<LocalSniClaims> ownNames = offering.ownNames();
         LocalRouteClaims found = offering.own(ownNames);
         FleetRouteClaims before = offering.before();

@@ -219,7 +219,9 @@ public final class RoutingStage implements Stage, DiagnosticsProvider {
             Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked =
                     inputs.checked().apply(before);
             RoutingDecision next = FleetRouting.decide(sources.facts(memory, checked), memory);
-            next.discovered().stream().flatMap(DiscoveryRoutingResult::goneEvents).forEach(events::emit);
+            next.discovered().stream()
+                    .flatMap(DiscoveryRoutingResult::goneEvents)
+                    .forEach(events::emit);
             if (next.discovered().map(sources::prepare).orElse(false)) {
                 next = FleetRouting.decide(sources.facts(next.memory(), checked), next.memory());
                 next.discovered().stream()

@@ -59,8 +59,8 @@ public final class LiveServiceQuery {
         Set<DrainId> drains = asked.getAndSet(null);
         if (drains != null) {
             long began = System.nanoTime();
-            NestedServiceServerFinder services =
-                    new NestedServiceServerFinder(api.map(LiveServiceQuery::list).orElse(Map.of()));
+            NestedServiceServerFinder services = new NestedServiceServerFinder(
+                    api.map(LiveServiceQuery::list).orElse(Map.of()));
             Duration pause = Duration.ofNanos(
                     Math.clamp(SHARE * (System.nanoTime() - began), SHORTEST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos()));
             last = new Reading(drains, services, Deadline.after(pause));

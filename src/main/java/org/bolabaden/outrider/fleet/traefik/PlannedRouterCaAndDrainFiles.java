@@ -21,7 +21,8 @@ public record PlannedRouterCaAndDrainFiles(
         Optional<DrainFlag> drain) {
 
     /** Leaves all files as they are. */
-    public static final PlannedRouterCaAndDrainFiles NONE = new PlannedRouterCaAndDrainFiles(List.of(), Map.of(), Optional.empty());
+    public static final PlannedRouterCaAndDrainFiles NONE =
+            new PlannedRouterCaAndDrainFiles(List.of(), Map.of(), Optional.empty());
 
     /** HAProxy's copy of the certificates in {@code discovery.ca_file}. */
     public record Authorities(Path file, String pem) {}

@@ -160,7 +160,8 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
             return;
         }
         try {
-            TraefikHttpClient.Answer page = TraefikHttpClient.metrics(from.get(), TraefikServiceCounters.RELEVANT, lastPage);
+            TraefikHttpClient.Answer page =
+                    TraefikHttpClient.metrics(from.get(), TraefikServiceCounters.RELEVANT, lastPage);
             if (parsed == null || !page.equals(lastPage)) {
                 parsed = read(page.text());
                 lastPage = page;

@@ -19,8 +19,8 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.weights.LocalQueueingEvidence;
 import org.bolabaden.outrider.health.weights.LocalQueueingEvidence.Spread;
 import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
-import org.bolabaden.outrider.health.weights.ServerTrafficSample;
 import org.bolabaden.outrider.health.weights.PoolWeightAdjustments;
+import org.bolabaden.outrider.health.weights.ServerTrafficSample;
 import org.bolabaden.outrider.health.weights.WeightController;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.bolabaden.outrider.support.observe.ResponseTimes;
@@ -130,7 +130,8 @@ final class PoolWeightTracker {
         several = members.size() > 1;
         allBusy =
                 shares.overloaded().isPresent() && (allBusy || members.stream().allMatch(ServerTrafficSample::busy));
-        neededAt = pending.isEmpty() && isCalm() && members.stream().noneMatch(ServerTrafficSample::busy) ? neededAt : now;
+        neededAt =
+                pending.isEmpty() && isCalm() && members.stream().noneMatch(ServerTrafficSample::busy) ? neededAt : now;
         steppedAt = now;
         pending.clear();
         considerCountingApart(facts, now);

@@ -145,7 +145,8 @@ public final class MixedRolePoolDetector implements Stage, DiagnosticsProvider {
                                 primary.id().endpoint() + " is a primary and "
                                         + replica.id().endpoint()
                                         + " is a replica, which refuses writes, but both get sessions",
-                                "Add the line 'primary: " + LikelyRedisPoolDetector.nameOf(primary, service) + "' to tcp."
+                                "Add the line 'primary: " + LikelyRedisPoolDetector.nameOf(primary, service)
+                                        + "' to tcp."
                                         + service.name()
                                         + " in services.yaml. For failover, set sentinel instead (docs/reference/services.md#redis).",
                                 now)));

@@ -97,9 +97,10 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
             Backend backend, ProbeResult result, Optional<HaproxyServerReport> report) {
         return Optional.ofNullable(services.get(backend.id().service()))
                 .flatMap(service -> standby(service, backend, result, report))
-                .map(why -> PrimaryStandbyCheckRecognizer.isPostgres(backend, report) && isPortClosed(backend, result.at())
-                        ? new FailureReason(FailureReason.Kind.REFUSED)
-                        : why);
+                .map(why ->
+                        PrimaryStandbyCheckRecognizer.isPostgres(backend, report) && isPortClosed(backend, result.at())
+                                ? new FailureReason(FailureReason.Kind.REFUSED)
+                                : why);
     }
 
     private Optional<FailureReason> standby(
@@ -115,7 +116,8 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
         }
         boolean declinesOurs = PrimaryStandbyCheckRecognizer.declines(backend.check(), result);
         if (report.filter(HaproxyServerReport::declines).isPresent()
-                && (declinesOurs || (passesOurs && !PrimaryStandbyCheckRecognizer.isSealedVault(backend.check(), result)))) {
+                && (declinesOurs
+                        || (passesOurs && !PrimaryStandbyCheckRecognizer.isSealedVault(backend.check(), result)))) {
             return Optional.of(FailureReason.STANDBY_IN_HAPROXY);
         }
         return declinesOurs && !passesOurs && mayGoOut(service, backend)

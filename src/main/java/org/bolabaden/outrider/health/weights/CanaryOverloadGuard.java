@@ -16,14 +16,16 @@ final class CanaryOverloadGuard {
     private CanaryOverloadGuard() {}
 
     static Predicate<ServerTrafficSample> among(List<ServerTrafficSample> members) {
-        int highest = members.stream().mapToInt(ServerTrafficSample::weight).max().orElse(0);
+        int highest =
+                members.stream().mapToInt(ServerTrafficSample::weight).max().orElse(0);
         return member -> member.weight() > 0 && 2 * member.weight() < highest;
     }
 
     /** Returns the lowered shares, raised as far as it takes to keep each canary below twice its configured share. */
-    static Map<BackendId, ReducedWeight> protect(List<ServerTrafficSample> members, Map<BackendId, ReducedWeight> lowered) {
-        double allowed =
-                MAX_SHED * members.stream().mapToInt(ServerTrafficSample::weight).sum();
+    static Map<BackendId, ReducedWeight> protect(
+            List<ServerTrafficSample> members, Map<BackendId, ReducedWeight> lowered) {
+        double allowed = MAX_SHED
+                * members.stream().mapToInt(ServerTrafficSample::weight).sum();
         double shed = members.stream()
                 .mapToDouble(member -> member.weight() * lost(lowered.get(member.id())) / 100.0)
                 .sum();

@@ -87,10 +87,15 @@ public final class WeightController {
      * @param delay how long the proxy takes to apply a weight
      */
     public PoolWeightAdjustments step(
-            List<ServerTrafficSample> members, Rules rules, LocalQueueingEvidence queue, Duration sinceLast, Duration delay) {
+            List<ServerTrafficSample> members,
+            Rules rules,
+            LocalQueueingEvidence queue,
+            Duration sinceLast,
+            Duration delay) {
         double elapsed = Math.max(1, sinceLast.toNanos()) / 1e9;
         record(members, elapsed);
-        List<ServerTrafficSample> locals = members.stream().filter(ServerTrafficSample::preferred).toList();
+        List<ServerTrafficSample> locals =
+                members.stream().filter(ServerTrafficSample::preferred).toList();
         boolean prefers = !locals.isEmpty() && locals.size() < members.size();
         boolean noRoom = !lenders.isEmpty() && lenders.values().stream().allMatch(SpilloverLimit::isUsedUp);
         Optional<String> localShares =
@@ -156,7 +161,11 @@ public final class WeightController {
             server(member).queue().add(member, server(member).times().mean(), elapsed);
         }
         served.fade(elapsed / RATE_MEMORY);
-        served.add((double) members.stream().mapToLong(ServerTrafficSample::answered).sum(), elapsed);
+        served.add(
+                (double) members.stream()
+                        .mapToLong(ServerTrafficSample::answered)
+                        .sum(),
+                elapsed);
         rate.fade(elapsed / RATE_MEMORY);
         rate.add(
                 members.stream()
@@ -217,8 +226,10 @@ public final class WeightController {
 
     /** Returns a time at the faster side of these servers, so that slow servers do not excuse each other. */
     private static double typicalTime(List<ServerLatencyTracker> servers) {
-        double[] sorted =
-                servers.stream().mapToDouble(ServerLatencyTracker::asPeer).sorted().toArray();
+        double[] sorted = servers.stream()
+                .mapToDouble(ServerLatencyTracker::asPeer)
+                .sorted()
+                .toArray();
         return sorted.length == 0 ? Double.POSITIVE_INFINITY : sorted[(int) (sorted.length * FASTER_SIDE)];
     }
 

@@ -415,8 +415,9 @@ class RouteProbeHistoryTest {
 
     @Test
     void waysThatFailTogetherTakeTurnsAndRecoverTogether() {
-        List<RouteProbeHistory> all =
-                Stream.generate(() -> new RouteProbeHistory(SHOP, now)).limit(200).toList();
+        List<RouteProbeHistory> all = Stream.generate(() -> new RouteProbeHistory(SHOP, now))
+                .limit(200)
+                .toList();
         ProbeRetryRateLimit pace = new ProbeRetryRateLimit();
         assertThat(runAll(all, pace, 10, BAD_GATEWAY)).containsOnly(Result.FAILED);
         requests = 0;
@@ -427,7 +428,8 @@ class RouteProbeHistoryTest {
         assertThat(runAll(all, pace, 4, SERVED)).containsOnly(Result.ANSWERED);
     }
 
-    private List<Result> runAll(List<RouteProbeHistory> all, ProbeRetryRateLimit pace, int seconds, SiteProbeResult answer) {
+    private List<Result> runAll(
+            List<RouteProbeHistory> all, ProbeRetryRateLimit pace, int seconds, SiteProbeResult answer) {
         List<Result> results = List.of();
         for (int second = 0; second < seconds; second++) {
             new PeriodicProbeSchedule(all).repeat(now);

@@ -198,8 +198,8 @@ public final class CertificateOrderingStage implements Stage, CertificateOrderSe
                 now,
                 path(now),
                 open.map(OrderCoordinator::book)
-                        .map(book ->
-                                PendingHttp01Challenges.of(book.report(), book.input().peers()))
+                        .map(book -> PendingHttp01Challenges.of(
+                                book.report(), book.input().peers()))
                         .orElseGet(TreeMap::new),
                 open.map(OrderCoordinator::book)
                         .filter(book -> PendingHttp01Challenges.needPort(

@@ -49,7 +49,8 @@ final class CertificateRequestScheduler {
                 .orLater(OrderRateLimits.earliest(names, own, input.heldFor(names), OrderRateLimits.Occasion.DUE));
         if (input.peerHasBetter(names, now)) {
             from = new EarliestOrderTime(
-                    from.at().plus(OrderInProgressAnnouncement.PATIENCE), "this node is fetching the certificate from a peer");
+                    from.at().plus(OrderInProgressAnnouncement.PATIENCE),
+                    "this node is fetching the certificate from a peer");
         }
         List<NodeOrderReport> ahead = ahead();
         EarliestOrderTime mine = new EarliestOrderTime(

@@ -41,7 +41,8 @@ public record NodeOrderReport(
     }
 
     /** Returns this node's report with only the parts that must survive a restart. */
-    NodeOrderReport remembering(Optional<OrderInProgressAnnouncement> atWork, Map<CertificateDomains, IssuanceHistory> known) {
+    NodeOrderReport remembering(
+            Optional<OrderInProgressAnnouncement> atWork, Map<CertificateDomains, IssuanceHistory> known) {
         return new NodeOrderReport(node, authority, thumbprint, Set.of(), atWork, Map.of(), known);
     }
 

@@ -22,7 +22,8 @@ import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
  * <p>A wildcard is proven by DNS-01. A single name is proven by HTTP-01, unless its self-test or its last order failed and the provider of
  * {@code dns:} has its zone. After each refusal the other kind is tried.
  */
-record OrderAttempt(CertificateDomains names, OrderCoordinator desk, FleetCertificateRepository fleet, OrderEvents events) {
+record OrderAttempt(
+        CertificateDomains names, OrderCoordinator desk, FleetCertificateRepository fleet, OrderEvents events) {
 
     /**
      * Places the order, and returns its validation, which has not started. Returns empty if the attempt has already failed.

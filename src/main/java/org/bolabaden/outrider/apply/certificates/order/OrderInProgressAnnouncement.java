@@ -48,7 +48,9 @@ record OrderInProgressAnnouncement(
     Optional<OrderInProgressAnnouncement> keeping(Predicate<CertificateDomains> kept) {
         List<RequiredCertificate> left =
                 sets.stream().filter(set -> kept.test(set.names())).toList();
-        return left.isEmpty() ? Optional.empty() : Optional.of(new OrderInProgressAnnouncement(since, begun, left, findings, needsPort));
+        return left.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new OrderInProgressAnnouncement(since, begun, left, findings, needsPort));
     }
 
     boolean has(CertificateDomains names) {

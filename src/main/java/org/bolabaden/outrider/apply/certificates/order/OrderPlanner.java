@@ -99,7 +99,9 @@ final class OrderPlanner {
     /** Drops outdated history, now that the authority has just confirmed the time. */
     synchronized void confirmed(Instant now) {
         memory.forgetOld(now);
-        memory.stuck().values().removeIf(failure -> failure.at().isAfter(now.plus(OrderInProgressAnnouncement.PATIENCE)));
+        memory.stuck()
+                .values()
+                .removeIf(failure -> failure.at().isAfter(now.plus(OrderInProgressAnnouncement.PATIENCE)));
     }
 
     synchronized NodeOrderReport report() {

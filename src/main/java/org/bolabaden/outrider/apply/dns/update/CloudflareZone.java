@@ -138,7 +138,8 @@ final class CloudflareZone implements DnsZoneClient {
 
     private static String body(ZoneRecord record) throws ZoneException {
         String comment = record.mark().text();
-        if (comment.length() > RecordOwnerComment.LONGEST && record.mark().note().isEmpty()) {
+        if (comment.length() > RecordOwnerComment.LONGEST
+                && record.mark().note().isEmpty()) {
             int longest = RecordOwnerComment.LONGEST
                     - (record.mark().preserve() ? "outrider node= leaving preserve" : "outrider node= leaving")
                             .length();

@@ -29,8 +29,8 @@ public final class HealthCheckSuggestions {
      * Returns one line of advice for each service with a server that HAProxy holds down for a reason our check misses.
      */
     public static List<String> of(ActualState actual, Collection<Service> services) {
-        ServiceToHaproxyMapping mapping =
-                ServiceToHaproxyMatcher.bind(services, ServiceToHaproxyMatcher::literal, actual, ServiceToHaproxyMapping.NONE);
+        ServiceToHaproxyMapping mapping = ServiceToHaproxyMatcher.bind(
+                services, ServiceToHaproxyMatcher::literal, actual, ServiceToHaproxyMapping.NONE);
 
         List<String> lines = new ArrayList<>();
         for (Service service : services) {

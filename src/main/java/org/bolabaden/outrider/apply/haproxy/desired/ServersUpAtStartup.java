@@ -29,8 +29,8 @@ public record ServersUpAtStartup(Map<BackendId, InetAddress> serving) {
 
     /** Finds the registry's backends among HAProxy's serving servers, without looking up any name. */
     public static ServersUpAtStartup of(ActualState actual, Collection<Service> services) {
-        ServiceToHaproxyMapping mapping =
-                ServiceToHaproxyMatcher.bind(services, ServiceToHaproxyMatcher::literal, actual, ServiceToHaproxyMapping.NONE);
+        ServiceToHaproxyMapping mapping = ServiceToHaproxyMatcher.bind(
+                services, ServiceToHaproxyMatcher::literal, actual, ServiceToHaproxyMapping.NONE);
         Map<BackendId, InetAddress> serving = new LinkedHashMap<>();
         services.stream()
                 .flatMap(service -> service.backends().stream())
@@ -41,7 +41,8 @@ public record ServersUpAtStartup(Map<BackendId, InetAddress> serving) {
 
     /** Returns the names of the backends in HAProxy that these services stand for. */
     public static Set<String> backendsOf(ActualState actual, Collection<Service> services) {
-        return Set.copyOf(ServiceToHaproxyMatcher.bind(services, ServiceToHaproxyMatcher::literal, actual, ServiceToHaproxyMapping.NONE)
+        return Set.copyOf(ServiceToHaproxyMatcher.bind(
+                        services, ServiceToHaproxyMatcher::literal, actual, ServiceToHaproxyMapping.NONE)
                 .backends()
                 .values());
     }

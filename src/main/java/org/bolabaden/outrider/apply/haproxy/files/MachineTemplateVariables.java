@@ -76,7 +76,8 @@ public final class MachineTemplateVariables {
                 .filter(bind -> bind.host().equals("::"))
                 .forEach(bind -> ports.remove(bind.port()));
         if (!ports.isEmpty()) {
-            ports.retainAll(network.tables().map(MachineTemplateVariables::listeners).orElse(Set.of()));
+            ports.retainAll(
+                    network.tables().map(MachineTemplateVariables::listeners).orElse(Set.of()));
             taken.addAll(ports);
         }
         return new Ipv6Model(true, taken);

@@ -47,7 +47,8 @@ final class HaproxyCfgHealthCheck {
                 .isPresent();
         namesRole = lines.take(ASKS).stream()
                 // A Host header may have any word.
-                .anyMatch(line -> PrimaryStandbyCheckRecognizer.namesRole(line.text().replaceFirst("(?is)\\shost[: ].*", "")));
+                .anyMatch(line ->
+                        PrimaryStandbyCheckRecognizer.namesRole(line.text().replaceFirst("(?is)\\shost[: ].*", "")));
         ServerCheckOptions defaults = ServerCheckOptions.NONE;
         for (ProxySection.Line line : lines.rest()) {
             switch (line.word(0)) {

@@ -75,7 +75,8 @@ record HaproxyServerReportFactory(ActualState actual, HaproxyCheckTimings checks
             case "", "INI", "UNK" -> HaproxyServerReport.Answer.PENDING;
             case "L4OK", "L6OK", "L7OK", "L7OKC", "PROCOK" -> HaproxyServerReport.Answer.PASSED;
             case "L4CON", "L4TOUT" -> HaproxyServerReport.Answer.NO_CONNECTION;
-            case "L7STS", "L7RSP" -> declinedIf(row, failure -> PrimaryStandbyCheckRecognizer.mayDeclineWith(failure.code()));
+            case "L7STS", "L7RSP" ->
+                declinedIf(row, failure -> PrimaryStandbyCheckRecognizer.mayDeclineWith(failure.code()));
             // HAProxy waits for what a step expects until its timeout, however soon a replica has answered.
             case "L7TOUT" ->
                 declinedIf(

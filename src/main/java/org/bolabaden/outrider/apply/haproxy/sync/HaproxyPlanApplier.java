@@ -242,7 +242,9 @@ public final class HaproxyPlanApplier implements Stage {
 
     /** A full reading of many servers would hold up the passive checks. */
     private boolean sharesReadings() {
-        return isWatched() && !schedule.isReplaying() && reading.bound().size() <= CombinedStateAndStatsPoll.FEW_SERVERS;
+        return isWatched()
+                && !schedule.isReplaying()
+                && reading.bound().size() <= CombinedStateAndStatsPoll.FEW_SERVERS;
     }
 
     /** Returns true if a plan or a reading is waiting. While HAProxy is silent, neither is a reason to retry sooner. */

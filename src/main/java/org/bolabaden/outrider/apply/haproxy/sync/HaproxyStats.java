@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.AuxiliaryBackendNames;
+import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -43,8 +43,8 @@ public record HaproxyStats(ActualState state, ServiceToHaproxyMapping binding, l
         }
         String own = binding.backends().get(backend.id().service());
         if (own != null && backend.local()) {
-            servers.add(new ServerRef(
-                    AuxiliaryBackendNames.local(own), backend.id().serverName()));
+            servers.add(
+                    new ServerRef(AuxiliaryBackendNames.local(own), backend.id().serverName()));
         }
         return TrafficTotals.sum(
                 rows(servers.stream().map(server -> state.serverStats().get(server))));

@@ -12,7 +12,8 @@ import org.bolabaden.outrider.support.observe.EventSink;
  * @param byNames true if the previous release ruled every backend whose servers are all named {@code host:port}
  */
 public record ServerOverridesBeforeRestart(Optional<ServerOverridesFile> file, boolean upgraded, boolean byNames) {
-    public static final ServerOverridesBeforeRestart NONE = new ServerOverridesBeforeRestart(Optional.empty(), false, false);
+    public static final ServerOverridesBeforeRestart NONE =
+            new ServerOverridesBeforeRestart(Optional.empty(), false, false);
 
     public static ServerOverridesBeforeRestart in(Path stateDirectory, boolean upgraded, EventSink events) {
         return new ServerOverridesBeforeRestart(

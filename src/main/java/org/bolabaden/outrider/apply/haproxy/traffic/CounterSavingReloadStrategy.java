@@ -5,7 +5,8 @@ import org.bolabaden.outrider.apply.render.ReloadStrategy;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 
 /** Reads HAProxy's counters before each reload, since the worker takes them with it. */
-public record CounterSavingReloadStrategy(ReloadStrategy haproxy, HaproxyRequestCounter requests) implements ReloadStrategy {
+public record CounterSavingReloadStrategy(ReloadStrategy haproxy, HaproxyRequestCounter requests)
+        implements ReloadStrategy {
     @Override
     public Outcome reload(Template template) {
         requests.read();

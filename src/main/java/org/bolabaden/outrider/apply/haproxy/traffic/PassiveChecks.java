@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
+import org.bolabaden.outrider.apply.haproxy.sync.CombinedStateAndStatsPoll;
 import org.bolabaden.outrider.apply.haproxy.sync.DryRunChanges;
 import org.bolabaden.outrider.apply.haproxy.sync.DryRunCommandReporter;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
-import org.bolabaden.outrider.apply.haproxy.sync.CombinedStateAndStatsPoll;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.observe.Event;
@@ -110,7 +110,8 @@ public final class PassiveChecks implements Stage {
             return Optional.empty();
         }
         Map<String, ServerCounters> earlier = before;
-        Optional<CombinedStateAndStatsPoll.Order> order = applier.sharedReading().dueBy(now + pause / 2);
+        Optional<CombinedStateAndStatsPoll.Order> order =
+                applier.sharedReading().dueBy(now + pause / 2);
         before = order.isPresent() ? reader.readFor(order.get()) : reader.read(bound.keySet());
         before.forEach((server, counters) -> {
             ServerCounters then = earlier.get(server);

@@ -11,8 +11,8 @@ import org.bolabaden.outrider.apply.haproxy.sync.HaproxyStats;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.support.observe.PrometheusLabelSet;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
+import org.bolabaden.outrider.support.observe.PrometheusLabelSet;
 
 /**
  * Exports HAProxy's traffic counters to Prometheus: {@code outrider_service_sessions} and

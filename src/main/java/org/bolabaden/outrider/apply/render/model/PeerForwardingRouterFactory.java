@@ -140,10 +140,7 @@ final class PeerForwardingRouterFactory {
     }
 
     private PeerForwardingRouter router(
-            ServicePlan plan,
-            DiscoveredRoute route,
-            RouteForwardingPlan variant,
-            PeerForwardingEntryPoint entryPoint) {
+            ServicePlan plan, DiscoveredRoute route, RouteForwardingPlan variant, PeerForwardingEntryPoint entryPoint) {
         List<ServerPlan> others = others(plan, variant);
         Optional<NodeForwardingConfig.Listener> listener = variant.hopKind() == RouteForwardingPlan.HopKind.HEADERS
                         || hasLostAllCopies(plan)

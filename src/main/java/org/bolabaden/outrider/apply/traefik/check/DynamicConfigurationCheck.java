@@ -170,16 +170,17 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
         if (DynamicConfigFile.isTemplated(text)) {
             names.add("the output of its Go templates ('{{')");
         }
-        DynamicConfigFile.read(Path.of(""), text, new ConfigFileProblems(Path.of(""))).ifPresent(file -> {
-            for (ConfigElementKind kind : ConfigElementKind.values()) {
-                file.defined(kind).keySet().forEach(name -> names.add(kind.noun() + " '" + name + "'"));
-            }
-            file.root()
-                    .table("tls")
-                    .ifPresent(tls -> UNNAMED_TLS.stream()
-                            .filter(tls.entries()::containsKey)
-                            .forEach(key -> names.add("tls " + key)));
-        });
+        DynamicConfigFile.read(Path.of(""), text, new ConfigFileProblems(Path.of("")))
+                .ifPresent(file -> {
+                    for (ConfigElementKind kind : ConfigElementKind.values()) {
+                        file.defined(kind).keySet().forEach(name -> names.add(kind.noun() + " '" + name + "'"));
+                    }
+                    file.root()
+                            .table("tls")
+                            .ifPresent(tls -> UNNAMED_TLS.stream()
+                                    .filter(tls.entries()::containsKey)
+                                    .forEach(key -> names.add("tls " + key)));
+                });
         return names;
     }
 
@@ -217,7 +218,8 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
         return parents;
     }
 
-    private static void duplicates(DynamicConfigFile file, ProviderDefinitionIndex others, ConfigFileProblems findings) {
+    private static void duplicates(
+            DynamicConfigFile file, ProviderDefinitionIndex others, ConfigFileProblems findings) {
         for (ConfigElementKind kind : UNIQUE) {
             file.defined(kind)
                     .forEach((name, entry) -> others.find(kind, name)

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.cli.importing.draft.ImportResult;
-import org.bolabaden.outrider.cli.importing.draft.RuleHostsAndPaths;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
+import org.bolabaden.outrider.cli.importing.draft.RuleHostsAndPaths;
 
 /**
  * Converts the rules at one port of a haproxy.cfg, or at a pair of HTTP and HTTPS ports, into services. Pure.

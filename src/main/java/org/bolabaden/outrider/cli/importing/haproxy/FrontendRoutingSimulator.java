@@ -23,7 +23,8 @@ final class FrontendRoutingSimulator {
      *
      * @param listeners a single port, or the port with TLS and then the plain one
      */
-    FrontendRoutingSimulator(List<HaproxyFrontendPort> listeners, Function<String, Optional<ParsedProxySection>> backends) {
+    FrontendRoutingSimulator(
+            List<HaproxyFrontendPort> listeners, Function<String, Optional<ParsedProxySection>> backends) {
         this.listeners = listeners;
         this.backends = backends;
     }

@@ -61,7 +61,8 @@ record PublicFrontendPortSelector(String file, Function<List<HaproxyFrontendPort
      * Returns the main ports: 443 and 80. Without these, as in a container, the two ports of a single frontend take
      * their place.
      */
-    private static List<HaproxyFrontendPort> main(List<HaproxyFrontendPort> listeners, Predicate<HaproxyFrontendPort> serves) {
+    private static List<HaproxyFrontendPort> main(
+            List<HaproxyFrontendPort> listeners, Predicate<HaproxyFrontendPort> serves) {
         List<HaproxyFrontendPort> usual = oneOfEachKind(listeners.stream().filter(HaproxyFrontendPort::isUsual));
         List<HaproxyFrontendPort> serving = listeners.stream().filter(serves).toList();
         List<HaproxyFrontendPort> others = oneOfEachKind(serving.stream());
@@ -84,7 +85,8 @@ record PublicFrontendPortSelector(String file, Function<List<HaproxyFrontendPort
 
     private static ImportResult beside(List<ImportResult> earlier, ImportResult one, HaproxyFrontendPort listener) {
         boolean taken = one instanceof ImportedServiceDraft draft
-                && earlier.stream().anyMatch(other -> other instanceof ImportedServiceDraft first && overlap(first, draft));
+                && earlier.stream()
+                        .anyMatch(other -> other instanceof ImportedServiceDraft first && overlap(first, draft));
         return taken
                 ? new ImportResult.LeftOut(
                         one.from(),

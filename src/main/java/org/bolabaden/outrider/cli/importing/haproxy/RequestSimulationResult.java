@@ -21,7 +21,9 @@ record RequestSimulationResult(Optional<Line> line, String backend, boolean toHt
      * @param backends gives the backend of each name, if the file has it and it is not disabled
      */
     static RequestSimulationResult of(
-            RequestSimulation walk, HaproxyFrontendPort listener, Function<String, Optional<ParsedProxySection>> backends) {
+            RequestSimulation walk,
+            HaproxyFrontendPort listener,
+            Function<String, Optional<ParsedProxySection>> backends) {
         ImportedServiceDraft draft = ImportedServiceDraft.part();
         Optional<Line> line = walk.end().map(HaproxyRule::line);
         Optional<ParsedProxySection> backend = walk.backend()

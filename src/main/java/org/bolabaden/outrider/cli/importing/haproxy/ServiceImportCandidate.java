@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
-import org.bolabaden.outrider.cli.importing.draft.RuleHostsAndPaths;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
+import org.bolabaden.outrider.cli.importing.draft.RuleHostsAndPaths;
 
 /**
  * A candidate service of the haproxy.cfg import: a host and a path, and what HAProxy does with their requests.

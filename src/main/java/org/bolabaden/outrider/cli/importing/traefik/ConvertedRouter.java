@@ -17,7 +17,11 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
  * @param leftOut why the router is not imported; empty if it is
  */
 record ConvertedRouter(
-        Router router, Rule rule, List<RouterEntryPoint> entrances, ImportedServiceDraft draft, Optional<String> leftOut) {
+        Router router,
+        Rule rule,
+        List<RouterEntryPoint> entrances,
+        ImportedServiceDraft draft,
+        Optional<String> leftOut) {
     /** The keys by which a service refuses or redirects a request. */
     private static final List<String> GUARDS = List.of(
             "/allow", "/basic_auth", "/forward_auth", "/rate_limit", "/max_body", "/redirects", "/https/options");

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.cli.importing.draft.RuleHostsAndPaths;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
+import org.bolabaden.outrider.cli.importing.draft.RuleHostsAndPaths;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
@@ -67,7 +67,9 @@ final class RouterReader {
         if (!router.enabled()) {
             return Optional.of("Traefik has disabled it");
         }
-        return entrances.isEmpty() ? Optional.of("the entry point redirects every request before this router gets it") : Optional.empty();
+        return entrances.isEmpty()
+                ? Optional.of("the entry point redirects every request before this router gets it")
+                : Optional.empty();
     }
 
     private Optional<String> redirect() {

@@ -21,7 +21,8 @@ public record ConsecutiveProbeFailures(Optional<ProbeResult> last, int failures,
     private static final Duration UNRESOLVED = Duration.ofMinutes(1);
 
     public ConsecutiveProbeFailures after(ProbeResult result) {
-        return new ConsecutiveProbeFailures(Optional.of(result), result.passed() ? 0 : failures + 1, everPassed || result.passed());
+        return new ConsecutiveProbeFailures(
+                Optional.of(result), result.passed() ? 0 : failures + 1, everPassed || result.passed());
     }
 
     public boolean passes() {

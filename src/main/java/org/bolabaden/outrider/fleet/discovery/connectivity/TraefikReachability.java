@@ -11,7 +11,8 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
  * @param greetings the recent results of the ClientHellos
  */
 public record TraefikReachability(Optional<ConnectOutcome> connection, int misses, ConsecutiveProbeFailures greetings) {
-    static final TraefikReachability UNKNOWN = new TraefikReachability(Optional.empty(), 0, ConsecutiveProbeFailures.NONE);
+    static final TraefikReachability UNKNOWN =
+            new TraefikReachability(Optional.empty(), 0, ConsecutiveProbeFailures.NONE);
 
     private static final int MISSES_UNTIL_DOWN = 2;
 

@@ -57,7 +57,9 @@ final class DeadNodeDetector implements TraefikReachabilityListener {
             NodeLivenessProbeTarget target = targets.get(node);
             Silent known = silent.get(node);
             if (target != null) {
-                silent.put(node, new Silent(target, known == null ? new SilentNodeProbeState(heard, 0) : known.liveness()));
+                silent.put(
+                        node,
+                        new Silent(target, known == null ? new SilentNodeProbeState(heard, 0) : known.liveness()));
             }
         });
         Map<NodeName, Instant> next = new HashMap<>(dead);

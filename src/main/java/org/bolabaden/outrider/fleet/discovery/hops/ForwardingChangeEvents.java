@@ -43,7 +43,8 @@ public final class ForwardingChangeEvents {
 
     private static Map<NodeName, Optional<NodeName>> detours(List<HopToPeerEntryPoint> hops) {
         return hops.stream()
-                .collect(Collectors.toMap(HopToPeerEntryPoint::node, HopToPeerEntryPoint::detour, (one, same) -> one, TreeMap::new));
+                .collect(Collectors.toMap(
+                        HopToPeerEntryPoint::node, HopToPeerEntryPoint::detour, (one, same) -> one, TreeMap::new));
     }
 
     private static Event event(HopToPeerEntryPoint hop) {

@@ -38,8 +38,8 @@ public record NodeRenameOrReaddressTracker(
         Map<NodeName, NodeRouteAdvertisement> offers,
         HopProbeSnapshot hops,
         Map<NodeName, NodeName> renamed) {
-    public static final NodeRenameOrReaddressTracker NONE =
-            new NodeRenameOrReaddressTracker(Map.of(), Map.of(), Map.of(), Map.of(), HopProbeSnapshot.NOTHING, Map.of());
+    public static final NodeRenameOrReaddressTracker NONE = new NodeRenameOrReaddressTracker(
+            Map.of(), Map.of(), Map.of(), Map.of(), HopProbeSnapshot.NOTHING, Map.of());
 
     /** A node's former address is used no longer than this, because it may be given to another machine. */
     static final Duration LONGEST_HOLD = Duration.ofMinutes(10);

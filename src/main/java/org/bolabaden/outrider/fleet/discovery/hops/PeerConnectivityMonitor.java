@@ -86,7 +86,9 @@ public final class PeerConnectivityMonitor implements AutoCloseable {
      * @param targets the address at which each other node shows that it is alive
      */
     public void follow(
-            ForwardingMethodSelector fleet, RespondingAndSilentPeers contact, Map<NodeName, NodeLivenessProbeTarget> targets) {
+            ForwardingMethodSelector fleet,
+            RespondingAndSilentPeers contact,
+            Map<NodeName, NodeLivenessProbeTarget> targets) {
         dead.follow(contact, targets);
         if (!fleet.equals(followed)) {
             hops.worker().wake();

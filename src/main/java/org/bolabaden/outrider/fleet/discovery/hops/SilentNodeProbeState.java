@@ -18,7 +18,9 @@ record SilentNodeProbeState(Instant lastAlive, int failures) {
 
     SilentNodeProbeState after(ConnectOutcome outcome, NodeLivenessProbeTarget target, Instant now) {
         boolean alive = outcome == ConnectOutcome.ACCEPTED || (outcome == ConnectOutcome.REFUSED && target.hostOnly());
-        return alive ? new SilentNodeProbeState(now, 0) : new SilentNodeProbeState(lastAlive, Math.min(failures + 1, FALL));
+        return alive
+                ? new SilentNodeProbeState(now, 0)
+                : new SilentNodeProbeState(lastAlive, Math.min(failures + 1, FALL));
     }
 
     boolean isDead() {

@@ -17,10 +17,10 @@ import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouteValidator;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
-import org.bolabaden.outrider.fleet.discovery.advertised.WildcardHostRoutingGaps;
 import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
+import org.bolabaden.outrider.fleet.discovery.advertised.WildcardHostRoutingGaps;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
 import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
@@ -107,7 +107,8 @@ final class AdvertisedRouteCollector {
     private void judge(Router router) {
         Optional<String> whole = whyAtHome(router);
         if (whole.isPresent()) {
-            Stream<String> wide = HostPatternAdvertisingRules.of(router).stream().map(HostNameOrWildcard::text);
+            Stream<String> wide =
+                    HostPatternAdvertisingRules.of(router).stream().map(HostNameOrWildcard::text);
             keep(
                     router,
                     hosts(router),

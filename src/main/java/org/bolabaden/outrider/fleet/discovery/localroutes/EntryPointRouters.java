@@ -47,7 +47,10 @@ final class EntryPointRouters {
     private record Judged(List<RouterMiddlewareServiceChain> passages, NonProxyProtocolHopConditions needs) {}
 
     EntryPointRouters(
-            EntryPointScheme scheme, TraefikConfig config, RouterChainResolver chains, HopWithoutProxyProtocolPolicy judge) {
+            EntryPointScheme scheme,
+            TraefikConfig config,
+            RouterChainResolver chains,
+            HopWithoutProxyProtocolPolicy judge) {
         this.scheme = scheme;
         this.visitors = judge.entryPoint();
         this.config = config;

@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
 import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions.Level;
-import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
@@ -131,7 +131,8 @@ public record HopWithoutProxyProtocolPolicy(DiscoveryRules rules, NodeAddresses 
     private NonProxyProtocolHopConditions unknownKeys(ConfigElement element, String kind) {
         return element.unknownKeys().isEmpty() || rules.isHarmless(element.name())
                 ? NonProxyProtocolHopConditions.NONE
-                : NonProxyProtocolHopConditions.of(Level.ADDRESS, kind + " " + element.name() + unknown(element), false);
+                : NonProxyProtocolHopConditions.of(
+                        Level.ADDRESS, kind + " " + element.name() + unknown(element), false);
     }
 
     private static String unknown(ConfigElement element) {

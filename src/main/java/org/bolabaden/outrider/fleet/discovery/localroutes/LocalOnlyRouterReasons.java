@@ -24,7 +24,8 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * @param names the rules of services.yaml for hosts
  * @param copies the labels' {@code X-Outrider-Copies} settings
  */
-public record LocalOnlyRouterReasons(NodeName self, DiscoveryRules names, TraefikConfig config, ReplicaModeLabels copies) {
+public record LocalOnlyRouterReasons(
+        NodeName self, DiscoveryRules names, TraefikConfig config, ReplicaModeLabels copies) {
     private static final int LONGEST_ERROR = 300;
 
     public LocalOnlyRouterReasons(NodeName self, DiscoveryRules names, TraefikConfig config) {

@@ -62,7 +62,8 @@ public final class TraefikForwardingSettingsReader {
                                         .allMatch(TraefikForwardingSettingsReader::knowsItsVisitors),
                         wide,
                         config.tlsOptions().values().stream()
-                                .filter(options -> LocalOnlyRouterReasons.fault(options).isEmpty())
+                                .filter(options ->
+                                        LocalOnlyRouterReasons.fault(options).isEmpty())
                                 .map(TlsOptions::name)
                                 .toList(),
                         facts,

@@ -56,8 +56,8 @@ public final class LocalSniClaims {
         config.tcp()
                 .routers()
                 .values()
-                .forEach(
-                        router -> faults.unclaimed(router).forEach(why -> kept.add(LocalOnlyTcpRouter.of(router, why))));
+                .forEach(router ->
+                        faults.unclaimed(router).forEach(why -> kept.add(LocalOnlyTcpRouter.of(router, why))));
         // The entry point for visitors is judged first, so that a name which it passes through is not reported for the
         // other entry points.
         entryPoints.values().stream()

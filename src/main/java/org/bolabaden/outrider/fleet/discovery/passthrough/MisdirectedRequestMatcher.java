@@ -17,7 +17,8 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
  */
 public record MisdirectedRequestMatcher(String condition, int priority) {
     /** All requests, whichever router takes them. */
-    static final List<MisdirectedRequestMatcher> WHOLE_HOST = List.of(new MisdirectedRequestMatcher("", Integer.MAX_VALUE));
+    static final List<MisdirectedRequestMatcher> WHOLE_HOST =
+            List.of(new MisdirectedRequestMatcher("", Integer.MAX_VALUE));
 
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9`()&|! ./:_~-]{1,1000}");
     private static final int MAX = 20;

@@ -98,7 +98,8 @@ public record SniClaim(
 
     /** Only a newer Traefik's claims list their paths. Otherwise the highest router tells, whose priority is the length of its rule. */
     boolean hasOtherPathsThan(SniClaim other) {
-        if (paths.equals(MisdirectedRequestMatcher.WHOLE_HOST) || other.paths.equals(MisdirectedRequestMatcher.WHOLE_HOST)) {
+        if (paths.equals(MisdirectedRequestMatcher.WHOLE_HOST)
+                || other.paths.equals(MisdirectedRequestMatcher.WHOLE_HOST)) {
             return !router.equals(other.router) && priority != ("Host(`" + name.host() + "`)").length();
         }
         return !conditions().equals(other.conditions());

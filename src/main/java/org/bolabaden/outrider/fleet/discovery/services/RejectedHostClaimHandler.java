@@ -15,7 +15,8 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 
 /** Works out what this node must do about routes whose node was not accepted as an owner of their host name. Pure. */
-public record RejectedHostClaimHandler(NodeName self, List<FleetWideRoute> routes, List<RejectedHostNameClaim> refused) {
+public record RejectedHostClaimHandler(
+        NodeName self, List<FleetWideRoute> routes, List<RejectedHostNameClaim> refused) {
     /**
      * Returns the guarded paths of containers whose node is not in the host's {@code nodes} list in services.yaml. This
      * node refuses their requests, which would otherwise reach the owner's unguarded router.

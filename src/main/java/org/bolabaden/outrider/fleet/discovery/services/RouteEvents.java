@@ -33,7 +33,8 @@ public final class RouteEvents {
                                 + ", so all nodes now accept its requests"));
             }
             List<NodeName> contesting = route.contesting();
-            List<NodeName> contestingBefore = was.map(FleetWideRoute::contesting).orElse(List.of());
+            List<NodeName> contestingBefore =
+                    was.map(FleetWideRoute::contesting).orElse(List.of());
             if (!contesting.isEmpty() && !contesting.equals(contestingBefore)) {
                 events.add(Event.warn("route_contested").service(name).reason(contest(route)));
             } else if (contesting.isEmpty() && !contestingBefore.isEmpty()) {

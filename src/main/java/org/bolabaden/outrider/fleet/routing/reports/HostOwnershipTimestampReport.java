@@ -17,13 +17,15 @@ import org.bolabaden.outrider.fleet.election.HostClaimPrecedence;
 public record HostOwnershipTimestampReport(Optional<Instant> begun, List<HostNameOwnershipTimestamp> remembered) {
 
     /** The report of a node that has nothing to say about ages, or of a release before ages. */
-    public static final HostOwnershipTimestampReport NONE = new HostOwnershipTimestampReport(Optional.empty(), List.of());
+    public static final HostOwnershipTimestampReport NONE =
+            new HostOwnershipTimestampReport(Optional.empty(), List.of());
 
     public HostOwnershipTimestampReport {
         remembered = List.copyOf(remembered);
     }
 
-    public static HostOwnershipTimestampReport of(Optional<Instant> begun, List<HostClaimPrecedence> ranks, NodeName self) {
+    public static HostOwnershipTimestampReport of(
+            Optional<Instant> begun, List<HostClaimPrecedence> ranks, NodeName self) {
         return new HostOwnershipTimestampReport(
                 begun,
                 ranks.stream()

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.gone.GoneServicesReport;
 import org.bolabaden.outrider.fleet.election.RouteHolderElectionReport;
+import org.bolabaden.outrider.fleet.gone.GoneServicesReport;
 
 /**
  * What this node tells its peers about the names that it has.
@@ -25,7 +25,9 @@ public record LocalRoutingReport(
 
     /** Creates the report of a node that knows of no gone name. */
     public LocalRoutingReport(
-            Optional<NodeRouteAdvertisement> offers, List<PublishedPortService> containers, HostOwnershipTimestampReport ages) {
+            Optional<NodeRouteAdvertisement> offers,
+            List<PublishedPortService> containers,
+            HostOwnershipTimestampReport ages) {
         this(offers, containers, ages, GoneServicesReport.NONE, RouteHolderElectionReport.EMPTY);
     }
 }

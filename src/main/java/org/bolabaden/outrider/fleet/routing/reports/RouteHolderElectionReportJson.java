@@ -60,7 +60,8 @@ public record RouteHolderElectionReportJson(
 
         ApplicationCopyId read() {
             return new ApplicationCopyId(
-                    new NodeName(node), new ApplicationId(line(name), project.map(RouteHolderElectionReportJson::line)));
+                    new NodeName(node),
+                    new ApplicationId(line(name), project.map(RouteHolderElectionReportJson::line)));
         }
     }
 

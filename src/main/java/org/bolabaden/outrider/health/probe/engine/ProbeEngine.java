@@ -77,7 +77,8 @@ public final class ProbeEngine implements Stage {
         return start(settings, listener, events, BlockingHostNameResolver.ofTheMachine());
     }
 
-    static ProbeEngine start(ProbeSettings settings, ProbeListener listener, EventSink events, BlockingHostNameResolver names) {
+    static ProbeEngine start(
+            ProbeSettings settings, ProbeListener listener, EventSink events, BlockingHostNameResolver names) {
         try {
             ProbeEngine engine = new ProbeEngine(settings, listener, events, ProbeThreadPools.start(names));
             engine.thread.start();

@@ -91,7 +91,10 @@ final class ProbeLoop implements Runnable {
     }
 
     private Resolver resolver(
-            ProbeThreadPools workers, BlockingHostNameResolver names, FileDescriptorShortage shortage, Resolver.Moves moves) {
+            ProbeThreadPools workers,
+            BlockingHostNameResolver names,
+            FileDescriptorShortage shortage,
+            Resolver.Moves moves) {
         return new Resolver(names, shortage, workers.lookups(), workers.patient(), this::post, System::nanoTime, moves);
     }
 

@@ -80,8 +80,8 @@ public final class TcpInfoReader {
         return matching((localPort, _) -> ports.contains(localPort), Set.of());
     }
 
-    private static List<TcpConnectionIdleTimes> matching(BiPredicate<Integer, InetSocketAddress> wanted, Set<Long> leftOut)
-            throws IOException {
+    private static List<TcpConnectionIdleTimes> matching(
+            BiPredicate<Integer, InetSocketAddress> wanted, Set<Long> leftOut) throws IOException {
         SystemCalls calls = SystemCalls.ofThisMachine()
                 .orElseThrow(() -> new IOException("TCP connection statistics are available only on x86-64 Linux"));
         try {

@@ -115,7 +115,8 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
                 || one.steps().getLast().at().plus(FailoverInput.OUTLIER).isBefore(now);
     }
 
-    FailoverHistory ruled(FailoverDecision decision, LastPrimaryDecision before, PrimaryTrackingConfig followed, Instant now) {
+    FailoverHistory ruled(
+            FailoverDecision decision, LastPrimaryDecision before, PrimaryTrackingConfig followed, Instant now) {
         return switch (decision) {
             case FailoverDecision.Offer offer ->
                 begun(now, followed, before, offer.primary())
@@ -138,7 +139,8 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
      * Starts a new failover if the current one has already offered another server: two failovers followed each other at
      * once.
      */
-    private FailoverHistory begun(Instant now, PrimaryTrackingConfig followed, LastPrimaryDecision primary, Endpoint to) {
+    private FailoverHistory begun(
+            Instant now, PrimaryTrackingConfig followed, LastPrimaryDecision primary, Endpoint to) {
         boolean another = current.filter(one -> one.at(Kind.OFFERED).isPresent()
                         && one.to().filter(to::equals).isEmpty())
                 .isPresent();

@@ -53,7 +53,10 @@ record PartitionDetector(ReplicaAckDelayTracker acks, LastQuorumContact sentinel
      */
     PartitionDetector resumed(Instant now) {
         return new PartitionDetector(
-                ReplicaAckDelayTracker.NONE, LastQuorumContact.at(now), false, cut.map(old -> new Cut(now, old.written())));
+                ReplicaAckDelayTracker.NONE,
+                LastQuorumContact.at(now),
+                false,
+                cut.map(old -> new Cut(now, old.written())));
     }
 
     /**

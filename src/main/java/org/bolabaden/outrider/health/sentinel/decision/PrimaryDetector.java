@@ -7,7 +7,8 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Finds a service's primary through Sentinels, by {@code ROLE}, or from the registry. Immutable and pure. */
-public sealed interface PrimaryDetector permits SentinelPrimaryDetector, RoleCommandPrimaryDetector, StaticPrimaryDetector {
+public sealed interface PrimaryDetector
+        permits SentinelPrimaryDetector, RoleCommandPrimaryDetector, StaticPrimaryDetector {
     /** Returns the detector's state after one more signal. */
     default PrimaryDetector next(SentinelUpdate signal) {
         return this;

@@ -22,7 +22,8 @@ record ReplicaAckDelayTracker(
         Optional<Instant> overdueSince,
         int overdueAnswers,
         Instant asked) {
-    static final ReplicaAckDelayTracker NONE = new ReplicaAckDelayTracker(-1, Optional.empty(), Optional.empty(), 0, Instant.EPOCH);
+    static final ReplicaAckDelayTracker NONE =
+            new ReplicaAckDelayTracker(-1, Optional.empty(), Optional.empty(), 0, Instant.EPOCH);
 
     // After this wait, the replicas' next acknowledgement counts as overdue. They acknowledge once a second and the
     // primary is polled every 200 ms, so the fifth poll normally shows it.

@@ -51,7 +51,8 @@ public record PrimarySettingsAndState(
 
     /** Returns these facts with another spelling of the replicas' addresses. */
     public PrimarySettingsAndState spelled(UnaryOperator<Endpoint> spelling) {
-        return new PrimarySettingsAndState(minReplicas, snapshots, info, replicas.map(all -> all.spelled(spelling)), limits);
+        return new PrimarySettingsAndState(
+                minReplicas, snapshots, info, replicas.map(all -> all.spelled(spelling)), limits);
     }
 
     /** Returns true if the primary is known to keep its data in memory only. */

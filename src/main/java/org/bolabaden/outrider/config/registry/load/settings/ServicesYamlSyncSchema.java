@@ -56,7 +56,7 @@ public final class ServicesYamlSyncSchema {
             "The host keys to accept over ssh. Default: the first one seen is kept, and another one is refused"
                     + " afterwards.");
     private static final Key<Path> TOKEN_FILE =
-            FilePathSchemas.key("token_file", "File with the token or password for https in its first line.");
+            FilePathSchemas.key("token_file", "File whose first line is the token or password for an https URL.");
     private static final Key<Path> ALLOWED_SIGNERS_FILE = FilePathSchemas.key(
             "allowed_signers_file",
             "Accept only commits with a good ssh signature by a signer in this file. Its format is as"
