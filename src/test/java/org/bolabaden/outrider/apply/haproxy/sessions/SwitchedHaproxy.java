@@ -28,7 +28,7 @@ import org.bolabaden.outrider.support.observe.Event;
 /** A real HAProxy with an applier and a cutter, in front of servers that a test opens; closing ends all. */
 final class SwitchedHaproxy implements AutoCloseable {
     private static final Pattern COUNTS =
-            Pattern.compile("([0-9]+) closed in HAProxy's current worker, (?:none|([0-9]+)) in old workers.*");
+            Pattern.compile("([0-9]+) closed in HAProxy's current worker, (?:none closed|([0-9]+)) in old workers.*");
     final HaproxyProcess haproxy;
     final RecordingRelay relay;
     final List<Event> events = new CopyOnWriteArrayList<>();
