@@ -9,17 +9,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.bolabaden.outrider.deployment.Deployment;
 import org.bolabaden.outrider.support.files.TableInPage;
 
 /**
  * A table of the scenarios' outcomes. It is written to the build directory after each run, and with {@code
- * outrider.update-docs} to bench/RESULTS.md.
+ * outrider.update-docs} to bench/RESULTS.md, if that page has it.
  */
 public final class Report {
     private static final String HEAD = """
-        | | requests | failed: in flight | failed: else | went to another node | recovery | convergence | failed writes | longest without a write | acknowledged writes lost | version |
-        |---|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|
+        | | requests | failed: in flight | failed: else | went to another node | recovery | convergence | failed writes | longest without a write | acknowledged writes lost |
+        |---|--:|--:|--:|--:|--:|--:|--:|--:|--:|
         """;
 
     private final String kind;
@@ -40,7 +39,7 @@ public final class Report {
         System.out.print(row(outcome));
     }
 
-    /** Returns the table with new rows for the scenarios that ran. The other rows stay, with their version. */
+    /** Returns the table with new rows for the scenarios that ran. The other rows stay. */
     private String table(String earlier) {
         Map<String, String> rows = new LinkedHashMap<>();
         earlier.lines()
@@ -55,7 +54,7 @@ public final class Report {
     }
 
     private static String row(Outcome outcome) {
-        return "| %s | %,d | %d | %d | %d | %s | %s | %d | %s | %d | %s |%n"
+        return "| %s | %,d | %d | %d | %d | %s | %s | %d | %s | %d |%n"
                 .formatted(
                         outcome.title(),
                         outcome.requests(),
@@ -66,18 +65,7 @@ public final class Report {
                         seconds(outcome.convergence()),
                         outcome.failedWrites(),
                         seconds(outcome.withoutWrites()),
-                        outcome.lostWrites(),
-                        version());
-    }
-
-    private static String version() {
-        return Deployment.text(Path.of("pom.xml"))
-                .lines()
-                .filter(line -> line.startsWith("  <version>"))
-                .findFirst()
-                .orElseThrow()
-                .replaceAll("</?version>", "")
-                .strip();
+                        outcome.lostWrites());
     }
 
     private static String seconds(Duration time) {
@@ -89,6 +77,8 @@ public final class Report {
             return;
         }
         Files.writeString(Path.of("target", kind + ".md"), table(""));
-        page.update(this::table);
+        if (page.exists()) {
+            page.update(this::table);
+        }
     }
 }

@@ -46,7 +46,7 @@ class EdgeCertificateIT {
 
             sidecar.awaitEvent(
                     "certificate_trouble",
-                    event -> event.path("reason").asText().contains("it has expired"));
+                    event -> event.path("reason").asText().contains("which has expired"));
             sidecar.awaitEvent(
                     "dns_refused",
                     event -> event.path("reason")

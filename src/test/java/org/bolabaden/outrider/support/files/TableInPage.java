@@ -17,6 +17,10 @@ public record TableInPage(Path page, String begin, String end) {
     /** Where measured tables stand. */
     public static final Path RESULTS = Path.of("bench", "RESULTS.md");
 
+    public boolean exists() throws IOException {
+        return Files.readString(page).contains(begin);
+    }
+
     /** The table as it is. */
     public String read() throws IOException {
         String text = Files.readString(page);
@@ -36,8 +40,7 @@ public record TableInPage(Path page, String begin, String end) {
 
     /** Like {@link #update}, but a page that lacks the table gets it at its end, under that heading. */
     public void updateOrAdd(String heading, String table) throws IOException {
-        if (Boolean.getBoolean("outrider.update-docs")
-                && !Files.readString(page).contains(begin)) {
+        if (Boolean.getBoolean("outrider.update-docs") && !exists()) {
             Files.writeString(page, "\n## " + heading + "\n\n" + begin + end, StandardOpenOption.APPEND);
         }
         update(_ -> table);
