@@ -119,7 +119,7 @@ class UserCommandsIT {
             JsonNode told = sidecar.awaitEvent("output_not_run", event -> true);
 
             assertThat(told.path("reason").asText())
-                    .contains("it has no frontend fe:redis, backend redis", "start it with -f " + output);
+                    .contains("has no frontend fe:redis, backend redis", "start it with -f " + output);
             awaitState(output, "pending");
         }
         edge.start();
