@@ -19,7 +19,7 @@ HOW = (
     "clients share. The steps follow each other on one HAProxy, and leave out the client's own handshake. *Handshakes* are those between the "
     "nodes for each client, and *kept* are the connections in HAProxy's pool. A page is one request and then thirty at once, and a gRPC client "
     "makes ninety calls, thirty at a time. A streamed event crosses the link once on either way. The downloads run without the link's delay, "
-    "with and without HAProxy's `option http-no-delay`."
+    "with and without HAProxy's `option http-no-delay`. The times of pages and gRPC calls vary by a factor of two or more between runs."
 )
 BOTH = [PROXY_HOP, HAND_WRITTEN]
 REQUEST = Load("one request", WEB, (Requests(KB),), together=1)
