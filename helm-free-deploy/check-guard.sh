@@ -16,6 +16,11 @@ if [[ $* != @(all|lost) ]]; then usage "${BASH_SOURCE[0]}" && exit 2; fi
 # cron's path lacks nft.
 PATH+=:/usr/sbin:/sbin
 SETTINGS=([NODES]='' [BOLABADEN_ETC]=${BOLABADEN_ETC:-$(installed_etc)})
-read_settings "${SETTINGS[BOLABADEN_ETC]}/node.env"
+NODE_ENV=${SETTINGS[BOLABADEN_ETC]}/node.env
+if [ ! -r "$NODE_ENV" ]; then
+    if [ "$1" = lost ]; then exit 0; fi
+    echo "warning: the firewall rules were not checked, because $NODE_ENV cannot be read; run this with sudo" >&2 && exit 1
+fi
+read_settings "$NODE_ENV"
 GAP=$(guard_gaps "$1")
 if [ -n "$GAP" ]; then echo "warning: $GAP" >&2 && exit 1; fi
