@@ -99,6 +99,12 @@ class RoutingSimulationTest {
                         "at rest: []");
     }
 
+    /** A node runs an open router beside a stopped one with a login, and then the site with mTLS stops. */
+    @Test
+    void aStoppedLoginLeadsNoStrangerToARefusedRouterOfItsNode() {
+        assertThat(RoutingSimulation.of(289).failure()).isEmpty();
+    }
+
     private static RoutingEvent ofDatabase(RoutingEvent.Kind kind, int node) {
         return new RoutingEvent(kind, node, 0, Image.SHOP_DATABASE, 1);
     }

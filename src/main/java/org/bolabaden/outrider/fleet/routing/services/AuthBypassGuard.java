@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
@@ -14,6 +15,7 @@ import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
  * Keeps a guarded name from an open rival of another kind of label, and from one that is passed through. Among HTTP routers
@@ -67,6 +69,24 @@ record AuthBypassGuard(Map<SniName, List<Claim>> holds, DeadAndRenamedNodes node
                         : hold.source() == Claim.Source.CLIENT_CERTIFICATE)
                 .findFirst()
                 .map(hold -> RejectedHostNameClaim.guarded(claim, hold.node()));
+    }
+
+    /**
+     * Leaves out a stopped container's claim if its node runs a container that this guard has refused for the same host. The requests
+     * for the stopped one would reach that container.
+     */
+    static List<List<Claim>> withoutDetours(List<List<Claim>> served, List<RejectedHostNameClaim> refused) {
+        Set<Map.Entry<NodeName, HostNameOrWildcard>> open = refused.stream()
+                .filter(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.GUARDED)
+                .map(refusal ->
+                        Map.entry(refusal.claim().node(), refusal.claim().host()))
+                .collect(Collectors.toSet());
+        return served.stream()
+                .map(twins -> twins.stream()
+                        .filter(claim -> claim.runs() || !open.contains(Map.entry(claim.node(), claim.host())))
+                        .toList())
+                .filter(twins -> !twins.isEmpty())
+                .toList();
     }
 
     /** Returns the open passed names that wait for a stopped owner, each with that owner's node. A running one is chosen anyway. */

@@ -76,9 +76,10 @@ public record HostNameOwners(
                         .ifPresentOrElse(refused::add, () -> competing.add(claim)));
         HostNameOwnership decided = owners.of(competing);
         refused.removeIf(refusal -> !refusal.claim().runs());
+        List<List<Claim>> served = AuthBypassGuard.withoutDetours(decided.served(), refused);
         refused.addAll(decided.refused());
         return new HostNameOwners(
-                claims.routes(), new HostNameOwnership(decided.served(), refused), guarded.waiting(claims.all()));
+                claims.routes(), new HostNameOwnership(served, refused), guarded.waiting(claims.all()));
     }
 
     private static Optional<RejectedHostNameClaim> secondCopy(
