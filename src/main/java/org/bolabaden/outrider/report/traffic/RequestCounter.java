@@ -26,7 +26,7 @@ import org.bolabaden.outrider.support.time.Deadline;
  * Keeps each service's totals, and brings them up to date when they are asked for. Safe for use by several threads.
  *
  * <p>The proxies' counters are some seconds old, which would move a rate over twenty seconds by a tenth. So a scrape
- * has a proxy read anew, but only while that proxy has visitors.
+ * has the proxies read anew. Traefik's metrics are large, and are read anew only while it has visitors.
  */
 public final class RequestCounter implements MetricsWriter.Source {
     private static final Duration BUSY = Duration.ofSeconds(20);
@@ -37,7 +37,6 @@ public final class RequestCounter implements MetricsWriter.Source {
     private final TraefikClientRequestCounter traefikVisitors = new TraefikClientRequestCounter();
     private final Map<ServiceName, RequestCounts> totals = new HashMap<>();
 
-    private volatile Deadline haproxyRests = Deadline.now();
     private volatile Deadline traefikRests = Deadline.now();
 
     /**
@@ -60,9 +59,7 @@ public final class RequestCounter implements MetricsWriter.Source {
 
     @Override
     public void write(MetricsWriter out) {
-        if (!haproxyRests.hasPassed()) {
-            inputs.haproxy().ifPresent(HaproxyRequestCounter::refresh);
-        }
+        inputs.haproxy().ifPresent(HaproxyRequestCounter::refresh);
         if (!traefikRests.hasPassed()) {
             inputs.traefik().refresh();
         }
@@ -83,7 +80,6 @@ public final class RequestCounter implements MetricsWriter.Source {
         haproxy.forEach((service, counted) -> {
             if (!counted.grown().equals(RequestCounts.NONE)) {
                 totals.merge(service, inputs.checks().atHaproxy.without(service, counted.grown()), RequestCounts::plus);
-                haproxyRests = Deadline.after(BUSY);
             }
         });
         ofTraefik(registry).forEach((service, grown) -> {

@@ -80,7 +80,6 @@ class CountedRequestsIT {
         load = new KnownLoad(fleet);
         SITES.forEach(site -> load.add(host(site), Source.STRANGER, Visit.of(Sites.url(site) + "page")));
         load.add("stream", Source.LAN, Visit.of("http://stream:7000/").with("Connection", "close"));
-        end = Instant.now().plus(RATE_INTERVAL).plusSeconds(2);
     }
 
     private static void runApplications() {
@@ -173,12 +172,18 @@ class CountedRequestsIT {
     void ratesAreRightWithinFivePercentAcrossAReloadOfHaproxy() throws IOException {
         String reloads = "outrider_haproxy_reloads_total{result=\"success\",}";
         long before = counted(reloads);
+        // Only Prometheus scrapes within the window. A scrape right after another gets the same, older counts.
+        end = Instant.now().plus(RATE_INTERVAL).plusSeconds(2);
+        List<Long> workers = haproxyWorkers();
         addToRegistry("tcp: {later: {port: 7001, backends: ['%s:9403']}}".formatted(other.name()));
-        eventually(() -> assertThat(counted(reloads)).isGreaterThanOrEqualTo(before + 2));
+        eventually(() -> assertThat(haproxyWorkers()).zipSatisfy(workers, (now, old) -> assertThat(now)
+                .isPositive()
+                .isNotEqualTo(old)));
         // The window ends after a scrape that has seen the reload.
         Instant afterReload = Instant.now().plusSeconds(5);
         end = end.isAfter(afterReload) ? end : afterReload;
         eventually(() -> assertThat(Instant.now()).isAfter(end.plusSeconds(1)));
+        assertThat(counted(reloads)).isGreaterThanOrEqualTo(before + 2);
         List<List<Instant>> scrapes = prometheus.scrapes(RATE_INTERVAL, end);
         String recorded = FleetPrometheus.rules("record").get("job_service:outrider_service_requests:rate5m");
 
@@ -203,6 +208,12 @@ class CountedRequestsIT {
         rates.assertThat(prometheus.byService(errors, end).get(host("faulty")))
                 .isCloseTo(sent(host("faulty"), scrapes), withinPercentage(5));
         rates.assertAll();
+    }
+
+    private static List<Long> haproxyWorkers() {
+        return fleet.nodes().stream()
+                .map(node -> node.outrider().json("/api/v1/status").at("/haproxy/pid").asLong())
+                .toList();
     }
 
     /** The visitors' own rate between the first and the last scrape, since a busy machine does not keep their pace. */

@@ -29,7 +29,7 @@ import org.bolabaden.outrider.support.time.Deadline;
  */
 public final class HaproxyRequestCounter {
     // However many clients scrape, HAProxy is asked no more often than this.
-    private static final Duration BETWEEN_READINGS = Duration.ofSeconds(1);
+    private static final Duration BETWEEN_READINGS = Duration.ofMillis(250);
     private static final long SECOND = 1_000_000_000;
 
     private final RuntimeSocket socket;
