@@ -268,7 +268,7 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- For what the native executable alone does: NativeSystemCalls, MappedPageReleaser, YoungGenerationSizer. -->
+      <!-- For what the native executable alone does: NativeSystemCalls, ResidentMemoryTrimmer, YoungGenerationSizer. -->
       <groupId>org.graalvm.sdk</groupId>
       <artifactId>nativeimage</artifactId>
       <scope>provided</scope>

@@ -25,10 +25,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.fleet.routing.FleetRouting;
+import org.bolabaden.outrider.fleet.routing.FleetRoutingCalculator;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
 import org.bolabaden.outrider.fleet.routing.PreviousRoutingState;
-import org.bolabaden.outrider.fleet.routing.RoutingStage;
+import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
 import org.bolabaden.outrider.plan.ServerStateRule;
@@ -169,7 +169,7 @@ class ArchitectureTest {
 
     @Test
     void theDecisionsReachNoFileSocketClockOrThread() {
-        JavaMethod routing = CLASSES.get(FleetRouting.class)
+        JavaMethod routing = CLASSES.get(FleetRoutingCalculator.class)
                 .getMethod("decide", FleetRoutingInput.class, PreviousRoutingState.class);
         JavaMethod plan = CLASSES.get(Planner.class).getMethod("plan", long.class, PlanInput.class);
 
@@ -209,7 +209,7 @@ class ArchitectureTest {
     /** The stage around the decision does save files, several calls deep. */
     @Test
     void theSearchForEffectsFindsThoseOfTheRoutingStage() {
-        Stream<String> chains = CLASSES.get(RoutingStage.class).getConstructors().stream()
+        Stream<String> chains = CLASSES.get(RoutingDecisionLoop.class).getConstructors().stream()
                 .flatMap(start -> CallGraph.chains(start, isTo(EFFECTS)).stream());
 
         assertThat(chains)

@@ -94,7 +94,7 @@ abstract class LibraryRules {
                 .containsExactly(
                         "apply.haproxy.traffic.TrafficMetrics",
                         "fleet.traefik.TraefikMetricsExporter",
-                        "plan.PlanMetrics",
+                        "plan.BackendStateMetrics",
                         "report.traffic.RequestMetrics");
         assertThat(classes.stream().filter(type -> type.isAssignableTo(io.prometheus.client.Collector.class)))
                 .isEmpty();
@@ -106,15 +106,15 @@ abstract class LibraryRules {
     void theAppliersGetPlansOnlyByTheirSubscriptions() {
         assertThat(subscribersOf("plans"))
                 .containsExactlyInAnyOrder(
-                        "sidecar.ProxyConfigPlanSubscriber",
-                        "sidecar.HaproxyPlanSubscriber",
-                        "sidecar.AuxiliaryFilesPlanSubscriber");
-        assertThat(callersOf(ROOT + "apply.haproxy.sync.HaproxyPlanApplier", "submit"))
-                .containsExactly("sidecar.HaproxyPlanSubscriber");
+                        "sidecar.ProxyConfigRenderTrigger",
+                        "sidecar.HaproxyRuntimeUpdateTrigger",
+                        "sidecar.RouterAndCertificateWriteTrigger");
+        assertThat(callersOf(ROOT + "apply.haproxy.sync.HaproxyReconcileLoop", "submit"))
+                .containsExactly("sidecar.HaproxyRuntimeUpdateTrigger");
         assertThat(callersOf(ROOT + "apply.render.ConfigFileUpdateLoop", "submit"))
-                .containsExactly("sidecar.ProxyConfigPlanSubscriber");
+                .containsExactly("sidecar.ProxyConfigRenderTrigger");
         assertThat(callersOf(ROOT + "apply.proxyfiles.RouterAndCertificateWriter", "follow"))
-                .containsExactly("sidecar.AuxiliaryFilesPlanSubscriber");
+                .containsExactly("sidecar.RouterAndCertificateWriteTrigger");
     }
 
     @Test

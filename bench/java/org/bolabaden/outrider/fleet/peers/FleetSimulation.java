@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -190,7 +190,7 @@ public final class FleetSimulation {
                 Weight.DEFAULT,
                 Optional.empty(),
                 UpstreamTls.DEFAULT,
-                new Check.Tcp(new Check.Schedule(INTERVAL, Duration.ofMillis(500))));
+                new HealthCheckDefinition.Tcp(new HealthCheckDefinition.Schedule(INTERVAL, Duration.ofMillis(500))));
     }
 
     private IntStream observers() {

@@ -1,14 +1,14 @@
 package org.bolabaden.outrider.cli;
 
 import java.util.List;
-import org.bolabaden.outrider.cli.change.ForgetPrimaryCommand;
+import org.bolabaden.outrider.cli.change.ClearSavedRedisPrimaryCommand;
 import org.bolabaden.outrider.cli.change.ForgetServiceCommand;
 import org.bolabaden.outrider.cli.change.RedeployCommand;
 import org.bolabaden.outrider.cli.change.RenderCommand;
 import org.bolabaden.outrider.cli.change.RollbackCommand;
 import org.bolabaden.outrider.cli.everyday.DrainCommand;
 import org.bolabaden.outrider.cli.everyday.EventsCommand;
-import org.bolabaden.outrider.cli.everyday.ExplainCommand;
+import org.bolabaden.outrider.cli.everyday.ExplainRoutingCommand;
 import org.bolabaden.outrider.cli.everyday.HelpCommand;
 import org.bolabaden.outrider.cli.everyday.LintCommand;
 import org.bolabaden.outrider.cli.everyday.RunCommand;
@@ -16,20 +16,20 @@ import org.bolabaden.outrider.cli.everyday.StatusCommand;
 import org.bolabaden.outrider.cli.everyday.UndrainCommand;
 import org.bolabaden.outrider.cli.external.CertificatesCommand;
 import org.bolabaden.outrider.cli.external.DnsCommand;
-import org.bolabaden.outrider.cli.external.NotifyCommand;
-import org.bolabaden.outrider.cli.inspect.DiscoveredCommand;
+import org.bolabaden.outrider.cli.external.ListOrTestAlertReceiversCommand;
 import org.bolabaden.outrider.cli.inspect.DrainsCommand;
+import org.bolabaden.outrider.cli.inspect.DryRunReportCommand;
 import org.bolabaden.outrider.cli.inspect.FailoversCommand;
 import org.bolabaden.outrider.cli.inspect.IncidentsCommand;
-import org.bolabaden.outrider.cli.inspect.ObservedCommand;
+import org.bolabaden.outrider.cli.inspect.ListDiscoveredRoutesCommand;
 import org.bolabaden.outrider.cli.inspect.PeersCommand;
 import org.bolabaden.outrider.cli.inspect.ProbeCommand;
-import org.bolabaden.outrider.cli.inspect.SimulateCommand;
-import org.bolabaden.outrider.cli.nodes.HostOnlyPlaceholderCommand;
+import org.bolabaden.outrider.cli.inspect.SimulateOutageCommand;
 import org.bolabaden.outrider.cli.nodes.NodeCommand;
+import org.bolabaden.outrider.cli.nodes.ShellScriptCommandHelpStub;
 import org.bolabaden.outrider.cli.reference.CompletionCommand;
-import org.bolabaden.outrider.cli.reference.SchemaCommand;
-import org.bolabaden.outrider.cli.reference.TemplateCommand;
+import org.bolabaden.outrider.cli.reference.PrintBuiltInTemplateCommand;
+import org.bolabaden.outrider.cli.reference.PrintJsonSchemaCommand;
 import org.bolabaden.outrider.cli.reference.VersionCommand;
 import org.bolabaden.outrider.cli.start.CheckTraefikCommand;
 import org.bolabaden.outrider.cli.start.DemoBackendCommand;
@@ -44,7 +44,7 @@ record CommandGroup(String heading, List<Class<?>> commands) {
             of(
                     "Everyday",
                     StatusCommand.class,
-                    ExplainCommand.class,
+                    ExplainRoutingCommand.class,
                     EventsCommand.class,
                     LintCommand.class,
                     DrainCommand.class,
@@ -60,10 +60,10 @@ record CommandGroup(String heading, List<Class<?>> commands) {
             of(
                     "Looking closer",
                     ProbeCommand.class,
-                    SimulateCommand.class,
-                    DiscoveredCommand.class,
+                    SimulateOutageCommand.class,
+                    ListDiscoveredRoutesCommand.class,
                     IncidentsCommand.class,
-                    ObservedCommand.class,
+                    DryRunReportCommand.class,
                     FailoversCommand.class,
                     DrainsCommand.class,
                     PeersCommand.class),
@@ -73,17 +73,26 @@ record CommandGroup(String heading, List<Class<?>> commands) {
                     RollbackCommand.class,
                     RedeployCommand.class,
                     ForgetServiceCommand.class,
-                    ForgetPrimaryCommand.class),
-            of("Certificates, DNS and notifications", CertificatesCommand.class, DnsCommand.class, NotifyCommand.class),
+                    ClearSavedRedisPrimaryCommand.class),
+            of(
+                    "Certificates, DNS and notifications",
+                    CertificatesCommand.class,
+                    DnsCommand.class,
+                    ListOrTestAlertReceiversCommand.class),
             of(
                     "Installed nodes",
                     NodeCommand.class,
-                    HostOnlyPlaceholderCommand.Apply.class,
-                    HostOnlyPlaceholderCommand.Upgrade.class,
-                    HostOnlyPlaceholderCommand.Backup.class,
-                    HostOnlyPlaceholderCommand.Restore.class,
-                    HostOnlyPlaceholderCommand.Uninstall.class),
-            of("Reference", SchemaCommand.class, TemplateCommand.class, CompletionCommand.class, VersionCommand.class));
+                    ShellScriptCommandHelpStub.Apply.class,
+                    ShellScriptCommandHelpStub.Upgrade.class,
+                    ShellScriptCommandHelpStub.Backup.class,
+                    ShellScriptCommandHelpStub.Restore.class,
+                    ShellScriptCommandHelpStub.Uninstall.class),
+            of(
+                    "Reference",
+                    PrintJsonSchemaCommand.class,
+                    PrintBuiltInTemplateCommand.class,
+                    CompletionCommand.class,
+                    VersionCommand.class));
 
     private static CommandGroup of(String heading, Class<?>... commands) {
         return new CommandGroup(heading, List.of(commands));

@@ -25,13 +25,13 @@ import org.bolabaden.outrider.health.drain.Drain;
  */
 record DrainedBackends(Wishes wishes, Set<BackendId> drained, Set<BackendId> inWindow) {
     /** The drains and windows that ask for backends to be out, whether or not that can be granted. */
-    record Wishes(Map<BackendId, Drain> drains, Map<BackendId, ActiveMaintenance.Open> windows) {
+    record Wishes(Map<BackendId, Drain> drains, Map<BackendId, MaintenanceWindowLookup.Open> windows) {
         static Wishes of(Service service, PlanInput input) {
             Map<BackendId, Drain> drains = new HashMap<>();
-            Map<BackendId, ActiveMaintenance.Open> windows = new HashMap<>();
+            Map<BackendId, MaintenanceWindowLookup.Open> windows = new HashMap<>();
             for (Backend backend : service.backends()) {
                 input.drain(service, backend).ifPresent(drain -> drains.put(backend.id(), drain));
-                ActiveMaintenance.draining(input.registry(), backend, service.maintenance(), input.now())
+                MaintenanceWindowLookup.draining(input.registry(), backend, service.maintenance(), input.now())
                         .ifPresent(open -> windows.put(backend.id(), open));
             }
             return new Wishes(drains, windows);
@@ -79,6 +79,7 @@ record DrainedBackends(Wishes wishes, Set<BackendId> drained, Set<BackendId> inW
     Optional<String> wished(Backend backend) {
         return Optional.ofNullable(wishes.drains.get(backend.id()))
                 .map(Drain::toString)
-                .or(() -> Optional.ofNullable(wishes.windows.get(backend.id())).map(ActiveMaintenance.Open::toString));
+                .or(() -> Optional.ofNullable(wishes.windows.get(backend.id()))
+                        .map(MaintenanceWindowLookup.Open::toString));
     }
 }

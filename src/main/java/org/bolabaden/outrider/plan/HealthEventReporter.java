@@ -31,7 +31,7 @@ public final class HealthEventReporter implements Stage {
     private final InstantSource clock;
     private final HealthEvents healthEvents = new HealthEvents();
     private final WeightChangeEvents weightEvents = new WeightChangeEvents();
-    private MutedDownEvents deferred = MutedDownEvents.NONE;
+    private DeferredBackendDownEvents deferred = DeferredBackendDownEvents.NONE;
     private Registry configured = Registry.EMPTY;
 
     public HealthEventReporter(
@@ -83,7 +83,7 @@ public final class HealthEventReporter implements Stage {
      * @return when to look again; empty if only after a change
      */
     public synchronized Optional<Instant> settle(Instant now) {
-        MutedDownEvents.Settled settled =
+        DeferredBackendDownEvents.Settled settled =
                 deferred.settle(registry.get(), id -> is(id, BackendVerdict.Status.DOWN), silences(now), now);
         deferred = settled.left();
         settled.due()
@@ -129,8 +129,8 @@ public final class HealthEventReporter implements Stage {
         }
     }
 
-    private EventSilences silences(Instant now) {
-        return new EventSilences(
+    private EventMutingRules silences(Instant now) {
+        return new EventMutingRules(
                 registry.get(),
                 drains.get(),
                 id -> health.of(id)

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.plan;
 
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 
@@ -21,7 +21,7 @@ public record NodeForwardingWeight(Weight weight, ServerStateChangeOptions handl
             new NodeForwardingWeight(Weight.ZERO, ServerStateChangeOptions.PLAIN);
 
     /** Returns a node's weight in the HAProxy pool that forwards a route's HTTP or HTTPS requests to its owners. */
-    public static NodeForwardingWeight of(NodeName node, ServicePlan plan, RouteForwardingPlan variant) {
+    public static NodeForwardingWeight of(NodeName node, ServicePlan plan, ForwardingRouterSettings variant) {
         return of(
                 plan, backend -> backend.node().equals(node) && variant.edges().containsKey(node));
     }

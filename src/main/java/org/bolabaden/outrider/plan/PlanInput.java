@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.outliers.Outliers;
+import org.bolabaden.outrider.health.outliers.OutlierDetectionResult;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
@@ -40,8 +40,8 @@ public record PlanInput(
         Map<BackendId, BackendHealthForPlanning> held,
         Map<ServiceName, Primary> primaries,
         Drains drains,
-        Outliers outliers,
-        PanicAndDrainHistory before,
+        OutlierDetectionResult outliers,
+        PlannerCarryOverState before,
         Instant now) {
     private static final Primary NOT_ASKED =
             new Primary.Unknown(Set.of(), "Outrider has not looked up the primary yet");
@@ -68,7 +68,8 @@ public record PlanInput(
             Instant now) {
         Map<BackendId, BackendHealthForPlanning> held = new HashMap<>();
         verdicts.forEach((id, verdict) -> held.put(id, BackendHealthForPlanning.of(verdict)));
-        return new PlanInput(registry, rules, held, primaries, drains, Outliers.NONE, PanicAndDrainHistory.NONE, now);
+        return new PlanInput(
+                registry, rules, held, primaries, drains, OutlierDetectionResult.NONE, PlannerCarryOverState.NONE, now);
     }
 
     Optional<BackendHealthForPlanning> held(Backend backend) {

@@ -10,4 +10,4 @@ import java.util.Optional;
  * @param memory the state to carry over to the next plan
  * @param again when time alone could call for another plan; empty if never
  */
-public record PlanResult(Plan plan, PanicAndDrainHistory memory, Optional<Instant> again) {}
+public record PlanResult(Plan plan, PlannerCarryOverState memory, Optional<Instant> again) {}

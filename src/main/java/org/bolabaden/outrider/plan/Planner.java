@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.outliers.Outliers;
+import org.bolabaden.outrider.health.outliers.OutlierDetectionResult;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
@@ -33,7 +33,7 @@ public final class Planner {
     private final Sources known;
     private final InstantSource clock;
     // Plans are made one at a time, but not always by the same thread.
-    private volatile PanicAndDrainHistory memory = PanicAndDrainHistory.NONE;
+    private volatile PlannerCarryOverState memory = PlannerCarryOverState.NONE;
     private final KeyedMemoizer<ServiceName, ServicePlanResult> pools = new KeyedMemoizer<>();
 
     /**
@@ -54,7 +54,7 @@ public final class Planner {
             Supplier<Map<ServiceName, Primary>> primaries,
             Function<Instant, Drains> drained,
             Function<Instant, Optional<Instant>> overdue,
-            Supplier<Outliers> outliers) {}
+            Supplier<OutlierDetectionResult> outliers) {}
 
     /**
      * The registry and settings in force, with the rest of the routing decision that made them.
@@ -88,7 +88,7 @@ public final class Planner {
         Routed routed = known.routed().get();
         Configuration running = routed.running();
         Map<BackendId, BackendHealthForPlanning> held = new HashMap<>();
-        Outliers outliers = known.outliers().get();
+        OutlierDetectionResult outliers = known.outliers().get();
         known.board().snapshot().forEach((id, health) -> held.put(id, BackendHealthForPlanning.of(health)));
         Instant now = clock.instant();
         Drains drains = known.drained().apply(now);
@@ -149,7 +149,7 @@ public final class Planner {
         Set<ServiceName> panic = new HashSet<>();
         Set<BackendId> drained = new HashSet<>();
         Map<BackendId, Instant> undrained = new HashMap<>();
-        EventSilences silences = new EventSilences(input.registry(), input.drains(), input::alive, input.now());
+        EventMutingRules silences = new EventMutingRules(input.registry(), input.drains(), input::alive, input.now());
         Stream.Builder<Instant> again = Stream.builder();
         input.registry().services().forEach((name, service) -> {
             Supplier<ServicePlanResult> anew = () -> ServicePlanResult.of(service, input, muted(service, silences));
@@ -163,7 +163,7 @@ public final class Planner {
             pool.plan().panic().ifPresent(why -> panic.add(name));
             services.put(name, pool.plan());
         });
-        ActiveMaintenance.nextEdge(input.registry(), input.now()).ifPresent(again::add);
+        MaintenanceWindowLookup.nextEdge(input.registry(), input.now()).ifPresent(again::add);
         input.drains().nextEnd(input.now()).ifPresent(again::add);
         return new PlanResult(
                 new Plan(
@@ -172,11 +172,11 @@ public final class Planner {
                         input.registry().forwarding(),
                         FleetRoutingPlan.NONE,
                         input.drains().at(input.now()).closures()),
-                new PanicAndDrainHistory(panic, drained, undrained),
+                new PlannerCarryOverState(panic, drained, undrained),
                 again.build().min(Comparator.naturalOrder()));
     }
 
-    private static Map<BackendId, String> muted(Service service, EventSilences silences) {
+    private static Map<BackendId, String> muted(Service service, EventMutingRules silences) {
         Optional<String> all = silences.reason(service);
         Map<BackendId, String> muted = new HashMap<>();
         service.backends()

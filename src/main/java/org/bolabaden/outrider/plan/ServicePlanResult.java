@@ -37,7 +37,13 @@ record ServicePlanResult(
             WeightReductionRules.undrained(pool, backend.id()).ifPresent(since -> back.put(backend.id(), since));
         }
         return new ServicePlanResult(
-                new ServicePlan(service, servers, pool.panic(), muted, service.isExclusive(), PoolOptions.of(pool)),
+                new ServicePlan(
+                        service,
+                        servers,
+                        pool.panic(),
+                        muted,
+                        service.isExclusive(),
+                        PoolBalanceAndCheckOptions.of(pool)),
                 WeightReductionRules.nextStep(pool, servers),
                 pool.drains().drained(),
                 back);
@@ -76,7 +82,7 @@ record ServicePlanResult(
 
     private static boolean changesWithTime(Backend backend, BackendHealthForPlanning held, PlanInput input) {
         Optional<Duration> slowStart = input.rules().slowStart();
-        return !ActiveMaintenance.ofNode(input.registry(), backend).isEmpty()
+        return !MaintenanceWindowLookup.ofNode(input.registry(), backend).isEmpty()
                 || input.before().drained().contains(backend.id())
                 || input.before().undrained().containsKey(backend.id())
                 || (slowStart.isPresent()

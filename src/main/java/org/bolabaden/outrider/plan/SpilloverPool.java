@@ -2,9 +2,9 @@ package org.bolabaden.outrider.plan;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 
@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.values.Weight;
  *
  * @param servers this node first, and then all others, so that a further copy takes no reload
  */
-public record SpilloverPool(String name, RouteForwardingPlan variant, List<Server> servers) {
+public record SpilloverPool(String name, ForwardingRouterSettings variant, List<Server> servers) {
     private static final int TRICKLE = Weight.DEFAULT.value() / 20;
 
     /** A node's entry point, and its planned weight. */
@@ -29,7 +29,7 @@ public record SpilloverPool(String name, RouteForwardingPlan variant, List<Serve
         }
         return plan.service().route().stream()
                 .flatMap(route -> route.variants().stream())
-                .filter(variant -> variant.hopKind() != RouteForwardingPlan.HopKind.HEADERS)
+                .filter(variant -> variant.hopKind() != ForwardingRouterSettings.HopKind.HEADERS)
                 .flatMap(variant -> forwarding.wayBack(service, variant.scheme()).stream()
                         .map(own -> new SpilloverPool(
                                 NodeForwardingBackendNames.ofShare(service, variant.scheme()),
@@ -41,7 +41,7 @@ public record SpilloverPool(String name, RouteForwardingPlan variant, List<Serve
     }
 
     private static Stream<Server> others(
-            ServicePlan plan, RouteForwardingPlan variant, NodeForwardingConfig forwarding) {
+            ServicePlan plan, ForwardingRouterSettings variant, NodeForwardingConfig forwarding) {
         return forwarding.listener().stream()
                 .flatMap(listener -> listener.targets().stream())
                 .filter(target -> target.scheme() == variant.scheme())

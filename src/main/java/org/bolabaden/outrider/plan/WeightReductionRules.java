@@ -79,7 +79,7 @@ final class WeightReductionRules {
 
     /** Returns when the backend's drain ended, for as long as slow start needs that. */
     static Optional<Instant> undrained(PoolAvailability pool, BackendId id) {
-        PanicAndDrainHistory before = pool.input().before();
+        PlannerCarryOverState before = pool.input().before();
         Instant now = pool.input().now();
         Instant since = before.drained().contains(id) ? now : before.undrained().get(id);
         return since == null || pool.drains().drained().contains(id)

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.sidecar;
 
 import java.util.Optional;
-import org.bolabaden.outrider.apply.certificates.CertificateStage;
+import org.bolabaden.outrider.apply.certificates.CertificateSyncStage;
 import org.bolabaden.outrider.apply.certificates.order.CertificateOrderingStage;
 import org.bolabaden.outrider.apply.certificates.order.PeerAcmeAccountVerifier;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeServerClock;
@@ -11,16 +11,17 @@ import org.bolabaden.outrider.fleet.peers.PeerSecretsFetcher;
 import org.bolabaden.outrider.report.siteprobes.ProxyCertificateInventory;
 
 /** The stages that share certificates between the nodes, order them, and watch which ones the proxies serve. */
-record CertificateStages(CertificateStage shared, CertificateOrderingStage orders, ProxyCertificateInventory served) {
+record CertificateStages(
+        CertificateSyncStage shared, CertificateOrderingStage orders, ProxyCertificateInventory served) {
 
     static CertificateStages of(
             CommonComponentDependencies context,
             ConfigurationStages configuration,
             Optional<HaproxySyncStage> haproxy,
-            LateBoundComponentCalls later) {
+            CircularDependencyCallbacks later) {
         PeerReportTracker peers = configuration.peers();
         AcmeServerClock authorityClock = new AcmeServerClock(context.clock());
-        CertificateStage shared = new CertificateStage(
+        CertificateSyncStage shared = new CertificateSyncStage(
                 new PeerSecretsFetcher(context.vertx(), peers, configuration::settings),
                 configuration.files(),
                 () -> haproxy.flatMap(HaproxySyncStage::actual)

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.sync.OutriderUpgradeDetector;
 import org.bolabaden.outrider.apply.render.check.MissingExecutableCheck;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.ObservedFleetMembership;
+import org.bolabaden.outrider.config.registry.KnownNodeAddressesAndLiveness;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.report.notify.send.NotificationDispatcher;
 import org.bolabaden.outrider.report.otlp.BackgroundOtlpExporter;
@@ -28,8 +28,8 @@ final class ComponentLifecycle {
     private final NotificationDispatcher notifications;
     private final List<Stage> all = new CopyOnWriteArrayList<>();
     private final AtomicBoolean plannedAsRemoved = new AtomicBoolean();
-    private final AtomicReference<ObservedFleetMembership> judgedBy =
-            new AtomicReference<>(ObservedFleetMembership.NONE);
+    private final AtomicReference<KnownNodeAddressesAndLiveness> judgedBy =
+            new AtomicReference<>(KnownNodeAddressesAndLiveness.NONE);
 
     // The configuration that the stages got last, guarded by this object's lock.
     private Optional<Configuration> followed = Optional.empty();
@@ -152,7 +152,7 @@ final class ComponentLifecycle {
     /** Judges held files again if more is known of the nodes, as when one of them has got the address that the files give it. */
     private void reconsiderHold() {
         if (stages().registry().isHeld()) {
-            ObservedFleetMembership known = stages().peers().membership().known();
+            KnownNodeAddressesAndLiveness known = stages().peers().membership().known();
             if (!known.equals(judgedBy.getAndSet(known))) {
                 reload(false);
             }

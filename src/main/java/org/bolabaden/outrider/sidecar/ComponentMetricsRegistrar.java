@@ -12,11 +12,11 @@ import org.bolabaden.outrider.config.registry.running.RegistryMetrics;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryMetrics;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
-import org.bolabaden.outrider.plan.PlanMetrics;
+import org.bolabaden.outrider.plan.BackendStateMetrics;
 import org.bolabaden.outrider.report.notify.OutageAndFaultGauges;
 import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.bolabaden.outrider.report.verdict.LatestVerdict;
-import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
+import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.ProcessMetrics;
 
@@ -32,7 +32,7 @@ final class ComponentMetricsRegistrar {
         return Stream.concat(
                         stages.haproxy().stream().map(haproxy -> haproxy.series(stages::plan)),
                         Stream.of(
-                                new PlanMetrics(
+                                new BackendStateMetrics(
                                         stages::plan, stages.health()::snapshot, stages::proxies, Clock.systemUTC()),
                                 stages.requests(),
                                 traefik))
@@ -40,13 +40,13 @@ final class ComponentMetricsRegistrar {
     }
 
     /** Registers and returns the metrics whose series appear and disappear at run time, such as one for each peer. */
-    static DynamicSeriesMeters sampled(
+    static DynamicLabelMeters sampled(
             SidecarComponents stages,
             TraefikMetricsExporter traefik,
             CertificateOrderingStage orders,
             LatestVerdict verdict,
             MeterRegistry registry) {
-        DynamicSeriesMeters meters = new DynamicSeriesMeters(registry);
+        DynamicLabelMeters meters = new DynamicLabelMeters(registry);
         stages.primaries().metrics().register(meters);
         stages.peers().register(meters, () -> stages.services().files(), stages.sharing());
         stages.events().counts().register(meters);

@@ -19,8 +19,8 @@ import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.peers.PeerLiveness;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
 import org.bolabaden.outrider.fleet.routing.ActiveCopyEligibilityEvaluator;
+import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.fleet.routing.RoutingFromSavedState;
-import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.drain.ClockJumpTracker;
 import org.bolabaden.outrider.health.drain.DrainManager;
@@ -39,7 +39,7 @@ record ConfigurationStages(
         PeerReportTracker peers,
         DrainManager drains,
         RouterAndCertificateWriter files,
-        RoutingStage discovery) {
+        RoutingDecisionLoop discovery) {
 
     /**
      * Loads the registry and makes the stages.
@@ -50,7 +50,7 @@ record ConfigurationStages(
             CommonComponentDependencies context,
             SidecarLaunchInputs launch,
             Optional<LoadedRegistry> read,
-            LateBoundComponentCalls later)
+            CircularDependencyCallbacks later)
             throws ConfigurationException {
         Path state = context.stateDirectory();
         EventLog events = context.events();
@@ -79,7 +79,7 @@ record ConfigurationStages(
                 new ClockJumpTracker(clock, System::nanoTime));
         RouterAndCertificateWriter files = new RouterAndCertificateWriter(events);
         HaproxyBackendDiscovery haproxy = new HaproxyBackendDiscovery(registry::running);
-        RoutingStage.Inputs inputs = new RoutingStage.Inputs(
+        RoutingDecisionLoop.Inputs inputs = new RoutingDecisionLoop.Inputs(
                 haproxy::running,
                 peers::facts,
                 () -> PeerLiveness.of(peers.fleet()),
@@ -100,7 +100,7 @@ record ConfigurationStages(
                 peers,
                 drains,
                 files,
-                new RoutingStage(inputs, later.routingFollowers(peers), events, clock));
+                new RoutingDecisionLoop(inputs, later.routingFollowers(peers), events, clock));
     }
 
     TraefikPoller poller() {

@@ -12,15 +12,15 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.containerhealth.RedundantCheckFilter;
 import org.bolabaden.outrider.fleet.peers.HealthCheckDeduplicator;
+import org.bolabaden.outrider.health.followed.EarlyMarkDownPolicies;
 import org.bolabaden.outrider.health.followed.HaproxyAndOwnCheckReconcilers;
-import org.bolabaden.outrider.health.followed.HaproxyFallThresholdGuards;
 import org.bolabaden.outrider.health.followed.HaproxyServerReport;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeMetrics;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.RecentCheckDurations;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
-import org.bolabaden.outrider.health.replicas.MixedRolePoolDetector;
+import org.bolabaden.outrider.health.replicas.RedisPrimaryReplicaMixDetector;
 import org.bolabaden.outrider.health.standby.StandbyFailureFilter;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
@@ -37,16 +37,16 @@ record HealthCheckStages(
         ReachabilityProber witnesses,
         HealthCheckDeduplicator sharing,
         HealthCheckCounter counts,
-        MixedRolePoolDetector replicas,
+        RedisPrimaryReplicaMixDetector replicas,
         StandbyFailureFilter standbys,
         HaproxyAndOwnCheckReconcilers followed,
-        HaproxyFallThresholdGuards falls) {
+        EarlyMarkDownPolicies falls) {
     /** Hands each result to the list of recent checks, to the counts, to the watch for replicas and to the health tracker. */
     private record Results(
             ProbeListener health,
             RecentCheckDurations recent,
             HealthCheckCounter counts,
-            MixedRolePoolDetector replicas)
+            RedisPrimaryReplicaMixDetector replicas)
             implements ProbeListener {
         @Override
         public Duration onResult(Backend backend, ProbeResult result) {
@@ -63,7 +63,7 @@ record HealthCheckStages(
     }
 
     static HealthCheckStages of(
-            CommonComponentDependencies context, ConfigurationStages configuration, LateBoundComponentCalls later) {
+            CommonComponentDependencies context, ConfigurationStages configuration, CircularDependencyCallbacks later) {
         NodeSettings settings = context.settings();
         ReachabilityProber witnesses =
                 new ReachabilityProber(context.events(), configuration::running, later::health, later::engine);
@@ -81,10 +81,10 @@ record HealthCheckStages(
         ProbeMetrics probes = new ProbeMetrics(context.meters(), counts::sent);
         RecentCheckDurations recent = new RecentCheckDurations();
         OutboundAddressPolicy addresses = OutboundAddressPolicy.of(configuration::settings, configuration::services);
-        MixedRolePoolDetector replicas = new MixedRolePoolDetector(
+        RedisPrimaryReplicaMixDetector replicas = new RedisPrimaryReplicaMixDetector(
                 () -> configuration.registry().running().registry(),
                 backend -> later.engine().probeOnce(backend));
-        HaproxyFallThresholdGuards falls = new HaproxyFallThresholdGuards(health);
+        EarlyMarkDownPolicies falls = new EarlyMarkDownPolicies(health);
         StandbyFailureFilter standbys = new StandbyFailureFilter(
                 health::of,
                 port -> later.engine()

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.health.verdicts.BusyOrDeadProber;
 import org.bolabaden.outrider.report.traffic.HealthCheckCounter;
@@ -23,7 +23,7 @@ record OnDemandCheckRunner(Supplier<ProbeEngine> engine, HealthCheckCounter coun
 
     @Override
     public CompletionStage<Boolean> passesWithin(Backend backend, Duration patience) {
-        if (!isWritten(backend) || backend.check() instanceof Check.Exec) {
+        if (!isWritten(backend) || backend.check() instanceof HealthCheckDefinition.Exec) {
             return CompletableFuture.completedFuture(false);
         }
         return engine.get().probePatiently(backend, patience).thenApply(result -> {

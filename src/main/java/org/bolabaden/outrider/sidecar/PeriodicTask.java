@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.support.files.FailedWriteRetrier;
 import org.bolabaden.outrider.support.observe.TimerCoalescer;
-import org.bolabaden.outrider.support.process.MappedPageReleaser;
+import org.bolabaden.outrider.support.process.ResidentMemoryTrimmer;
 
 /** A periodic background task, run on a worker thread that may wait for a disk. */
 final class PeriodicTask implements Stage {
@@ -41,12 +41,12 @@ final class PeriodicTask implements Stage {
     }
 
     /**
-     * Returns the chore that releases {@link MappedPageReleaser} after the start, and then regularly the pages that a
+     * Returns the chore that releases {@link ResidentMemoryTrimmer} after the start, and then regularly the pages that a
      * request or a reload has brought in.
      */
     static PeriodicTask releasePages(Vertx vertx) {
         return new PeriodicTask(
-                vertx, Duration.ofSeconds(5), Duration.ofMinutes(1), () -> true, MappedPageReleaser::release);
+                vertx, Duration.ofSeconds(5), Duration.ofMinutes(1), () -> true, ResidentMemoryTrimmer::release);
     }
 
     @Override

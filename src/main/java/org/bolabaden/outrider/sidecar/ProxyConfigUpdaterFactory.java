@@ -14,12 +14,12 @@ import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
 import org.bolabaden.outrider.apply.haproxy.files.BindAddressAvailabilityCheck;
 import org.bolabaden.outrider.apply.haproxy.files.CompositeHaproxyConfigCheck;
 import org.bolabaden.outrider.apply.haproxy.files.HaproxySyntaxCheck;
-import org.bolabaden.outrider.apply.haproxy.files.MachineTemplateVariables;
+import org.bolabaden.outrider.apply.haproxy.files.Ipv6AndPreservedConfigProvider;
 import org.bolabaden.outrider.apply.haproxy.reload.HaproxyReload;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
-import org.bolabaden.outrider.apply.haproxy.traffic.CounterSavingReloadStrategy;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
+import org.bolabaden.outrider.apply.haproxy.traffic.ReadCountersBeforeReloadStrategy;
 import org.bolabaden.outrider.apply.proxyfiles.ForwardAuthScriptWriter;
 import org.bolabaden.outrider.apply.proxyfiles.HaproxyCertificateDirectory;
 import org.bolabaden.outrider.apply.render.ConfigFileUpdater;
@@ -27,8 +27,8 @@ import org.bolabaden.outrider.apply.render.ReloadStrategy;
 import org.bolabaden.outrider.apply.render.RenderMetrics;
 import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
-import org.bolabaden.outrider.apply.render.store.OutputStore;
-import org.bolabaden.outrider.apply.traefik.PolledTraefikRouterPlanProvider;
+import org.bolabaden.outrider.apply.render.store.RenderedFileStateStore;
+import org.bolabaden.outrider.apply.traefik.PolledRouterCoexistenceRulesProvider;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
@@ -51,9 +51,9 @@ public final class ProxyConfigUpdaterFactory {
             EventSink events,
             RenderMetrics metrics,
             HaproxyMetrics haproxy,
-            PolledTraefikRouterPlanProvider traefik) {
+            PolledRouterCoexistenceRulesProvider traefik) {
         ProcessRunner commands = new ProcessRunner();
-        Optional<HaproxyPlanApplier> applier = stage.map(HaproxySyncStage::applier);
+        Optional<HaproxyReconcileLoop> applier = stage.map(HaproxySyncStage::applier);
         ReloadStrategy reload = new HaproxyReload(
                 settings.haproxy().socket().map(RuntimeSocket::new),
                 settings.haproxy().masterSocket().map(socket -> new MasterSocket(socket, MASTER_DEADLINE)),
@@ -81,13 +81,13 @@ public final class ProxyConfigUpdaterFactory {
                                         HaproxyCertificateDirectory.check(),
                                         configurationCheck(settings, commands),
                                         new BindAddressAvailabilityCheck(() -> worker(applier))),
-                                new MachineTemplateVariables(() -> worker(applier), events)),
+                                new Ipv6AndPreservedConfigProvider(() -> worker(applier), events)),
                         ProxyKind.TRAEFIK,
                         new DynamicConfigurationCheck(traefik::dialect, traefik::named)),
                 Map.of(
                         ProxyKind.HAPROXY,
                         stage.isPresent()
-                                ? new CounterSavingReloadStrategy(
+                                ? new ReadCountersBeforeReloadStrategy(
                                         reload, stage.get().requests())
                                 : reload),
                 commands,
@@ -98,7 +98,7 @@ public final class ProxyConfigUpdaterFactory {
 
     /** Returns the outputs for a command, which has no metrics and no runtime applier. */
     public static ConfigFileUpdater outputs(
-            NodeSettings settings, EventSink events, PolledTraefikRouterPlanProvider traefik) {
+            NodeSettings settings, EventSink events, PolledRouterCoexistenceRulesProvider traefik) {
         MeterRegistry unread = new SimpleMeterRegistry();
         return endingWithUs(outputs(
                 settings,
@@ -120,7 +120,7 @@ public final class ProxyConfigUpdaterFactory {
      * Returns the outputs for {@code lint}, on a machine that may lack the proxies. Without HAProxy its files are not
      * checked.
      */
-    public static ConfigFileUpdater forLint(NodeSettings settings, PolledTraefikRouterPlanProvider traefik) {
+    public static ConfigFileUpdater forLint(NodeSettings settings, PolledRouterCoexistenceRulesProvider traefik) {
         ProcessRunner commands = new ProcessRunner();
         HaproxySyntaxCheck haproxy = configurationCheck(settings, commands);
         Map<ProxyKind, RenderedConfigCheck> checks = new EnumMap<>(ProxyKind.class);
@@ -131,7 +131,7 @@ public final class ProxyConfigUpdaterFactory {
                         haproxy.possible()
                                 ? List.of(new ForwardAuthScriptWriter(), HaproxyCertificateDirectory.check(), haproxy)
                                 : List.of(new ForwardAuthScriptWriter()),
-                        new MachineTemplateVariables(OptionalLong::empty, event -> {})));
+                        new Ipv6AndPreservedConfigProvider(OptionalLong::empty, event -> {})));
         EventSink quiet = event -> {};
         return endingWithUs(new ConfigFileUpdater(
                 new Renderer(),
@@ -144,8 +144,8 @@ public final class ProxyConfigUpdaterFactory {
                 new RenderMetrics(new SimpleMeterRegistry())));
     }
 
-    private static OptionalLong worker(Optional<HaproxyPlanApplier> applier) {
-        return applier.flatMap(HaproxyPlanApplier::actual).stream()
+    private static OptionalLong worker(Optional<HaproxyReconcileLoop> applier) {
+        return applier.flatMap(HaproxyReconcileLoop::actual).stream()
                 .mapToLong(actual -> actual.worker().pid())
                 .findFirst();
     }
@@ -155,7 +155,8 @@ public final class ProxyConfigUpdaterFactory {
                 commands, HaproxySyntaxCheck.DEFAULT_LIMIT, settings.haproxy().program());
     }
 
-    private static OutputStore store(NodeSettings settings, EventSink events) {
-        return new OutputStore(NodeSettings.Template.historyIn(settings.stateDir()), events, InstantSource.system());
+    private static RenderedFileStateStore store(NodeSettings settings, EventSink events) {
+        return new RenderedFileStateStore(
+                NodeSettings.Template.historyIn(settings.stateDir()), events, InstantSource.system());
     }
 }

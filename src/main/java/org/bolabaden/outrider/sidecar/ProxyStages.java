@@ -6,7 +6,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
 import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
 import org.bolabaden.outrider.apply.render.ConfigFileUpdateLoop;
 import org.bolabaden.outrider.apply.render.RenderMetrics;
-import org.bolabaden.outrider.apply.traefik.PolledTraefikRouterPlanProvider;
+import org.bolabaden.outrider.apply.traefik.PolledRouterCoexistenceRulesProvider;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
 import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
 import org.bolabaden.outrider.report.otlp.BackgroundOtlpExporter;
@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.observe.EventLog;
 record ProxyStages(
         Optional<HaproxySyncStage> haproxy,
         HaproxyHealthFeedback feedback,
-        PolledTraefikRouterPlanProvider traefik,
+        PolledRouterCoexistenceRulesProvider traefik,
         TraefikMetricsExporter traefikMetrics,
         ConfigFileUpdateLoop outputs) {
 
@@ -54,7 +54,7 @@ record ProxyStages(
                 new HaproxySyncStage.Listeners(haproxyMetrics, primaries::noted, feedback::onFirstSeen, feedback));
         haproxy.ifPresent(stage -> haproxyMetrics.driven(context.meters()));
         Runnable render = () -> stages.get().outputs().look();
-        PolledTraefikRouterPlanProvider traefik = PolledTraefikRouterPlanProvider.following(
+        PolledRouterCoexistenceRulesProvider traefik = PolledRouterCoexistenceRulesProvider.following(
                 configuration.poller().health(), configuration::settings, render, events);
         TraefikMetricsExporter traefikMetrics = new TraefikMetricsExporter(
                 () -> configuration.settings().traefik().metrics(),

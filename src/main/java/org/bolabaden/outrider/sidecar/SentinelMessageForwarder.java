@@ -2,7 +2,7 @@ package org.bolabaden.outrider.sidecar;
 
 import io.smallrye.common.annotation.NonBlocking;
 import jakarta.enterprise.context.ApplicationScoped;
-import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdateMessage;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
 import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
@@ -21,7 +21,7 @@ class SentinelMessageForwarder {
     // Without @NonBlocking each signal would be handed to a worker, which costs more than processing it.
     @Incoming("sentinel-signals")
     @NonBlocking
-    void heard(SentinelUpdateMessage signal) {
+    void heard(SentinelObservationMessage signal) {
         stages.primaries().heard(signal);
     }
 }

@@ -17,7 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.order.CertificateOrderingStage;
-import org.bolabaden.outrider.apply.haproxy.BackendBindsAndTrafficReader;
+import org.bolabaden.outrider.apply.haproxy.BackendListenAddressesAndTraffic;
 import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxyBackendDiscovery;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxyDiscoveryStage;
@@ -34,7 +34,7 @@ import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.docker.faults.AuthWarnings;
 import org.bolabaden.outrider.fleet.peers.PeerSecretsFetcher;
 import org.bolabaden.outrider.fleet.routing.DiscoveryRoutingResult;
-import org.bolabaden.outrider.fleet.routing.RoutingStage;
+import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.fleet.routing.saved.ServicesExpectedAfterRestore;
 import org.bolabaden.outrider.fleet.traefik.RouterRequestCounts;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
@@ -50,12 +50,12 @@ import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.plan.ReplanRequest;
 import org.bolabaden.outrider.report.history.HistoryRecordingStage;
 import org.bolabaden.outrider.report.notify.send.DeliveryCounts;
-import org.bolabaden.outrider.report.notify.send.MessageSender;
 import org.bolabaden.outrider.report.notify.send.NotificationDispatcher;
-import org.bolabaden.outrider.report.notify.send.PeerDeliverySync;
+import org.bolabaden.outrider.report.notify.send.NotificationSender;
+import org.bolabaden.outrider.report.notify.send.PeerNotificationExchange;
 import org.bolabaden.outrider.report.notify.send.UncleanStopNotifier;
 import org.bolabaden.outrider.report.otlp.BackgroundOtlpExporter;
-import org.bolabaden.outrider.report.siteprobes.CertificateChangeRecheck;
+import org.bolabaden.outrider.report.siteprobes.HealthRecheckOnCertificateChange;
 import org.bolabaden.outrider.report.siteprobes.MissingDnsRecordCheck;
 import org.bolabaden.outrider.report.siteprobes.RouteAndCertificateCheckStage;
 import org.bolabaden.outrider.report.siteprobes.RouteMonitor;
@@ -109,7 +109,13 @@ class SidecarWiring {
         LatestPlan planned = new LatestPlan();
         // Notifications come first, so that they also report the faults that the start finds.
         NotificationDispatcher notifications = new NotificationDispatcher(
-                node, new MessageSender(vertx), clock, events, new DeliveryCounts(meters), published, planned::plan);
+                node,
+                new NotificationSender(vertx),
+                clock,
+                events,
+                new DeliveryCounts(meters),
+                published,
+                planned::plan);
         notifications.follow(settings.receivers());
         running = new ComponentLifecycle(this::stages, notifications);
         running.addAll(List.of(new ComponentFailureTracker(events, running::heartbeats)));
@@ -120,7 +126,7 @@ class SidecarWiring {
         ServicesExpectedAfterRestore.keepWanted(settings.node(), settings.stateDir(), events, clock.instant());
         CommonComponentDependencies context =
                 new CommonComponentDependencies(settings, clock, events, meters, vertx, readers);
-        LateBoundComponentCalls later = new LateBoundComponentCalls(this::stages, this::checks, running);
+        CircularDependencyCallbacks later = new CircularDependencyCallbacks(this::stages, this::checks, running);
         ConfigurationStages configuration = ConfigurationStages.of(context, launch, read, later);
         PlannerThread planner = new PlannerThread(this::plan, events);
 
@@ -194,7 +200,7 @@ class SidecarWiring {
         ComponentMetricsRegistrar.register(stages, checks.engine(), meters);
         series = ComponentMetricsRegistrar.series(stages, proxies.traefikMetrics());
         running.addAll(inOrder(context, configuration, proxies.feedback(), certificates.orders()));
-        notifications.shareWith(new PeerDeliverySync(stages.peers()::fleet, stages.peers()::publishSoon));
+        notifications.shareWith(new PeerNotificationExchange(stages.peers()::fleet, stages.peers()::publishSoon));
         notifications.resume(stages.history().openCauses());
         running.addAll(List.of(new UncleanStopNotifier(settings.stateDir(), notifications::tell)));
     }
@@ -303,7 +309,7 @@ class SidecarWiring {
             CertificateStages certificates,
             LatestPlan planned,
             StatusEvaluationStage verdict) {
-        RoutingStage discovery = configuration.discovery();
+        RoutingDecisionLoop discovery = configuration.discovery();
         WorkerExecutor resolving = context.vertx().createSharedWorkerExecutor("name-lookups", 2);
         return new RouteAndCertificateCheckStage(
                 new RouteAndCertificateCheckStage.Inputs(
@@ -317,13 +323,13 @@ class SidecarWiring {
                                 HostResolver.Lookup.ofTheMachine(),
                                 lookup -> resolving.executeBlocking(Executors.callable(lookup), false))),
                 certificates.served(),
-                new CertificateChangeRecheck.Inputs(
+                new HealthRecheckOnCertificateChange.Inputs(
                         discovery::watched,
                         backend -> checks.health().of(backend).flatMap(BackendHealth::last),
                         checks.engine()::probeOnce,
                         checks.engine()::doubt),
                 new RouteMonitor.Inputs(
-                        proxies.haproxy().map(stage -> new BackendBindsAndTrafficReader(stage, context.settings())),
+                        proxies.haproxy().map(stage -> new BackendListenAddressesAndTraffic(stage, context.settings())),
                         proxies.traefikMetrics(),
                         checks.counts(),
                         () -> stages().outliers().errors(),

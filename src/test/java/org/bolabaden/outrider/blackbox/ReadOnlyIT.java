@@ -82,7 +82,7 @@ class ReadOnlyIT {
     private static Stream<String> leaves(CommandLine command) {
         Object code = command.getCommand();
         if (command.getCommandSpec().usageMessage().hidden()
-                || code.getClass().getName().contains(".HostOnlyPlaceholderCommand$")) {
+                || code.getClass().getName().contains(".ShellScriptCommandHelpStub$")) {
             return Stream.empty();
         }
         return command.getSubcommands().isEmpty()

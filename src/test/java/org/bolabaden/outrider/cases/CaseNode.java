@@ -24,12 +24,12 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
+import org.bolabaden.outrider.fleet.discovery.passthrough.OrphanedSniRouterStatus;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
-import org.bolabaden.outrider.fleet.discovery.passthrough.UnleasedRouters;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.election.ActiveCopyEligibility;
 import org.bolabaden.outrider.fleet.routing.ActiveCopyEligibilityEvaluator;
-import org.bolabaden.outrider.fleet.routing.FleetRouting;
+import org.bolabaden.outrider.fleet.routing.FleetRoutingCalculator;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
 import org.bolabaden.outrider.fleet.routing.PreviousRoutingState;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
@@ -84,7 +84,7 @@ final class CaseNode {
         CasePeers peers = new CasePeers(others, facts.dead);
         Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked = ActiveCopyEligibilityEvaluator.of(
                 routing, id -> Optional.ofNullable(health.get(id)).map(BackendHealth::verdict), facts.drains, now);
-        routing = FleetRouting.decide(
+        routing = FleetRoutingCalculator.decide(
                 new FleetRoutingInput(
                         files,
                         own(),
@@ -130,7 +130,7 @@ final class CaseNode {
                         .map(last -> last.passed().toStore())
                         .orElse(PassthroughObservedState.NONE.stored()),
                 passedRouters().stream().mapToLong(PassthroughRouters::mark).findFirst(),
-                UnleasedRouters.NONE,
+                OrphanedSniRouterStatus.NONE,
                 peers.portTests(),
                 Set.of(),
                 Set.of(),

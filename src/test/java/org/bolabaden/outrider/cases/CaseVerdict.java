@@ -17,7 +17,7 @@ import org.bolabaden.outrider.fleet.routing.ExpectedServicesCalculator;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
-import org.bolabaden.outrider.plan.EventSilences;
+import org.bolabaden.outrider.plan.EventMutingRules;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.plan.ServerPlan;
@@ -73,7 +73,7 @@ record CaseVerdict(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, I
                 plan,
                 node.health(),
                 BackendsReceivingTraffic.SILENT,
-                EventSilences.planned(running.registry(), facts.drains, now),
+                EventMutingRules.planned(running.registry(), facts.drains, now),
                 fleet.stream().map(one -> contact(one.name)).toList(),
                 Optional.empty(),
                 Map.of(),

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.bolabaden.outrider.apply.render.engine.PerServiceRenderedTextCache;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
-import org.bolabaden.outrider.apply.render.engine.ServiceFragmentCache;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ class KeptRoutesTest {
     @Test
     void afterAnyOtherCaseTheTextIsThatOfAFirstRendering() throws Exception {
         Renderer renderer = new Renderer();
-        ServiceFragmentCache kept = new ServiceFragmentCache();
+        PerServiceRenderedTextCache kept = new PerServiceRenderedTextCache();
         int routes = 0;
         for (CaseFolder folder : CaseFolder.all()) {
             CaseFleet fleet = new CaseFleet(folder);

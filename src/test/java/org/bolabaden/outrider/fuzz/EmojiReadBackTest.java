@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.load.GeneratedRegistries;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
-import org.bolabaden.outrider.config.registry.yaml.Yaml;
+import org.bolabaden.outrider.config.registry.yaml.YamlNode;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.support.files.StateFile;
@@ -59,10 +59,10 @@ class EmojiReadBackTest {
             SourceFile file =
                     SourceFile.of(Path.of("a.yaml"), form.replace("TEXT", text).getBytes(Charset.forName(charset)));
 
-            Yaml.Mapping root = (Yaml.Mapping)
+            YamlNode.Mapping root = (YamlNode.Mapping)
                     new YamlReader(new ErrorCollector(), key -> true).read(file).orElseThrow();
 
-            assertIsTheText(((Yaml.Scalar) root.find("a").orElseThrow().value()).text());
+            assertIsTheText(((YamlNode.Scalar) root.find("a").orElseThrow().value()).text());
         }
     }
 

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.outliers.Outliers;
+import org.bolabaden.outrider.health.outliers.OutlierDetectionResult;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.HealthVerdictReason;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,8 +38,8 @@ class ActivePassiveRuleTest {
                 held,
                 Map.of(),
                 Drains.NONE,
-                Outliers.NONE,
-                PanicAndDrainHistory.NONE,
+                OutlierDetectionResult.NONE,
+                PlannerCarryOverState.NONE,
                 Situation.NOW);
         return Planner.plan(1, input).plan().services().get(ledger.name()).servers();
     }

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.outliers.Outliers;
+import org.bolabaden.outrider.health.outliers.OutlierDetectionResult;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.HealthVerdictReason;
 import org.junit.jupiter.api.Test;
@@ -37,8 +37,8 @@ class PassedOverTest {
                 Map.of(home.id(), here, other.id(), judged(Status.UP, HealthVerdictReason.FIRST_CHECK, 200)),
                 Map.of(),
                 drains,
-                Outliers.NONE,
-                PanicAndDrainHistory.NONE,
+                OutlierDetectionResult.NONE,
+                PlannerCarryOverState.NONE,
                 NOW);
         return Planner.plan(1, input)
                 .plan()

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.outliers.Outliers;
+import org.bolabaden.outrider.health.outliers.OutlierDetectionResult;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
@@ -51,7 +51,7 @@ public final class Situation {
     private final Map<ServiceName, ServiceName> readPools = new LinkedHashMap<>();
     private final Map<BackendId, String> ejected = new LinkedHashMap<>();
     private LoadBalancingSettings rules = LoadBalancingSettings.DEFAULT;
-    private PanicAndDrainHistory before = PanicAndDrainHistory.NONE;
+    private PlannerCarryOverState before = PlannerCarryOverState.NONE;
     private Drains drains = Drains.NONE;
     private Map<ServiceName, PoolWeightAdjustments> shares = Map.of();
     private Instant now = NOW;
@@ -251,14 +251,14 @@ public final class Situation {
                 held,
                 primaries,
                 drains,
-                new Outliers(ejected, shares, Set.of(), Set.of(), Set.of()),
+                new OutlierDetectionResult(ejected, shares, Set.of(), Set.of(), Set.of()),
                 before,
                 now);
     }
 
-    EventSilences mutes() {
+    EventMutingRules mutes() {
         PlanInput circumstances = circumstances();
-        return new EventSilences(circumstances.registry(), drains, circumstances::alive, now);
+        return new EventMutingRules(circumstances.registry(), drains, circumstances::alive, now);
     }
 
     public PlanResult decide() {

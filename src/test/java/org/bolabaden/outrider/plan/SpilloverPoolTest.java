@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.routes.TrustedNodeToNodeRequestSecrets;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SpilloverPoolTest {
     private static final Service SHOP = DiscoveredServices.of("shop.example.org")
-            .by(RouteForwardingPlan.HopKind.PROXY)
+            .by(ForwardingRouterSettings.HopKind.PROXY)
             .here("node1", "https://10.8.0.1")
             .at("node2", "https://10.8.0.2")
             .build();
@@ -42,7 +42,7 @@ class SpilloverPoolTest {
                 Optional.empty(),
                 Map.of(),
                 false,
-                new PoolOptions(true, true, true, false, false, false, false));
+                new PoolBalanceAndCheckOptions(true, true, true, false, false, false, false));
         NodeForwardingConfig.Listener hop = new NodeForwardingConfig.Listener(
                 new Endpoint("127.0.0.1", 1),
                 "key",

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
+import org.bolabaden.outrider.apply.haproxy.sync.AppliedDesiredStateVersion;
 import org.bolabaden.outrider.apply.haproxy.sync.SimulatedDriver;
-import org.bolabaden.outrider.apply.haproxy.sync.WorkerSyncConfirmation;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.health.sentinel.decision.SimulatedSentinels;
@@ -35,7 +35,7 @@ final class Rules {
     private static final class Seen {
         long disk = -1;
         long haproxy = -1;
-        Optional<WorkerSyncConfirmation> proof = Optional.empty();
+        Optional<AppliedDesiredStateVersion> proof = Optional.empty();
         long plan = -1;
         boolean safelyWritten;
         boolean stopped;
@@ -75,7 +75,7 @@ final class Rules {
                 last.disk = node.disk().operations();
                 nothingInvalidIsWritten(node, last);
             }
-            Optional<WorkerSyncConfirmation> proof =
+            Optional<AppliedDesiredStateVersion> proof =
                     node.sidecar().flatMap(one -> one.driver().proven());
             long plan = node.sidecar().map(one -> one.plan().sequence()).orElse(-1L);
             long haproxy = node.haproxy().version();
@@ -159,7 +159,7 @@ final class Rules {
     }
 
     /** Rule 3, a reload never un-learns: while a plan counts as proven on the worker that serves, that worker is as planned. */
-    private void whatIsProvenIsSo(Node node, Optional<WorkerSyncConfirmation> proof, long plan) {
+    private void whatIsProvenIsSo(Node node, Optional<AppliedDesiredStateVersion> proof, long plan) {
         Optional<Worker> worker = node.haproxy().current();
         if (proof.isEmpty() || worker.isEmpty() || proof.get().sequence() != plan) {
             return;

@@ -20,12 +20,12 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.sync.SimulatedDriver;
 import org.bolabaden.outrider.apply.render.ConfigFileUpdateLoop;
 import org.bolabaden.outrider.apply.render.ConfigFileUpdater;
-import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.apply.render.RenderSchedule;
+import org.bolabaden.outrider.apply.render.RenderedFileStatus;
 import org.bolabaden.outrider.apply.render.SimulatedOutputs;
 import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
+import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRulesProvider;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.apply.render.model.TraefikRouterPlanProvider;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -43,7 +43,7 @@ import org.bolabaden.outrider.health.drain.DrainManager;
 import org.bolabaden.outrider.health.drain.DrainRefusedException;
 import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.DrainTarget;
-import org.bolabaden.outrider.health.outliers.Outliers;
+import org.bolabaden.outrider.health.outliers.OutlierDetectionResult;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
 import org.bolabaden.outrider.health.verdicts.BusyOrDeadProber;
@@ -89,7 +89,7 @@ public final class SimulatedSidecar {
     private RenderSchedule pace;
     private Optional<ConfigFileUpdateLoop.Wanted> wanted = Optional.empty();
     private Optional<PlanToApply> planned = Optional.empty();
-    private List<OutputStatus> statuses = List.of();
+    private List<RenderedFileStatus> statuses = List.of();
     private long sequence;
     private boolean planning;
     private long wake;
@@ -155,7 +155,7 @@ public final class SimulatedSidecar {
                         machine::primaries,
                         drains::settle,
                         reports::settle,
-                        () -> Outliers.NONE),
+                        () -> OutlierDetectionResult.NONE),
                 machine.clock());
         pace = new RenderSchedule(machine.nanos(), RenderSchedule.NEVER, RenderSchedule.NEVER, false, true);
         applying = new SimulatedLoop(machine, this::applyTurn);
@@ -327,7 +327,7 @@ public final class SimulatedSidecar {
         statuses = outputs.apply(
                 now.settings().templates(),
                 TemplateModelBuilder.of(
-                        now.settings(), now.registryVersion(), now.plan(), TraefikRouterPlanProvider.EMPTY),
+                        now.settings(), now.registryVersion(), now.plan(), RouterCoexistenceRulesProvider.EMPTY),
                 ConfigFileUpdater.Mode.NORMAL);
         driver.applier().filesWritten(now.plan().sequence());
         applying.wake();
@@ -421,7 +421,7 @@ public final class SimulatedSidecar {
     }
 
     /** How the outputs stand. */
-    public List<OutputStatus> statuses() {
+    public List<RenderedFileStatus> statuses() {
         return statuses;
     }
 

@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -72,11 +72,11 @@ public class HotPath {
     private static final class Entry extends DueTimePriorityQueue.Entry {}
 
     private static Backend backend(Optional<String> body) {
-        Check.Schedule schedule = new Check.Schedule(Duration.ofSeconds(2), Duration.ofMillis(500));
-        Check check = new Check.Http(
-                new Check.Common(schedule),
-                new Check.Http.Request("GET", "/", Optional.empty(), Map.of()),
-                Check.Http.Expectation.of(HttpStatusRanges.DEFAULT, body),
+        HealthCheckDefinition.Schedule schedule = new HealthCheckDefinition.Schedule(Duration.ofSeconds(2), Duration.ofMillis(500));
+        HealthCheckDefinition check = new HealthCheckDefinition.Http(
+                new HealthCheckDefinition.Common(schedule),
+                new HealthCheckDefinition.Http.Request("GET", "/", Optional.empty(), Map.of()),
+                HealthCheckDefinition.Http.Expectation.of(HttpStatusRanges.DEFAULT, body),
                 Optional.empty(),
                 HttpVersion.HTTP_1_1);
         Endpoint at = new Endpoint("127.0.0.1", 80);
@@ -92,7 +92,7 @@ public class HotPath {
     }
 
     private static Prober.Source source(Optional<String> body) {
-        Check.Http check = (Check.Http) backend(body).check();
+        HealthCheckDefinition.Http check = (HealthCheckDefinition.Http) backend(body).check();
         return HttpProber.Source.of(check.request(), check.expect(), "http", "site.example.org", "outrider/bench");
     }
 

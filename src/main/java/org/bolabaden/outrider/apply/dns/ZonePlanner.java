@@ -29,12 +29,12 @@ public final class ZonePlanner {
     private static final Comparator<ZoneRecord> ORDER = Comparator.comparing(ZoneRecord::id);
 
     private final DesiredRecords wanted;
-    private final TtlAndProxyingPolicy records;
+    private final TtlAndCloudflareProxyPolicy records;
 
     private ZonePlanner(DesiredRecords wanted, List<ZoneRecord> all) {
         this.wanted = wanted;
-        this.records =
-                new TtlAndProxyingPolicy(wanted, all.stream().sorted(ORDER).toList());
+        this.records = new TtlAndCloudflareProxyPolicy(
+                wanted, all.stream().sorted(ORDER).toList());
     }
 
     /**

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.sessions.BackendSessionCounter;
 import org.bolabaden.outrider.apply.haproxy.sessions.NonPrimarySessionCloser;
-import org.bolabaden.outrider.apply.haproxy.sessions.OldWorkerLimitEnforcer;
+import org.bolabaden.outrider.apply.haproxy.sessions.OldWorkerSessionLimitEnforcer;
 import org.bolabaden.outrider.apply.haproxy.sessions.PrimarySwitchListener;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
@@ -24,10 +24,10 @@ import org.bolabaden.outrider.apply.haproxy.socket.SocketAdminAccessStatus;
 import org.bolabaden.outrider.apply.haproxy.socket.SocketMisconfiguration;
 import org.bolabaden.outrider.apply.haproxy.socket.StaleSocketDetector;
 import org.bolabaden.outrider.apply.haproxy.sync.ConfigMismatchWarnings;
-import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.DesiredAndActualState;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 import org.bolabaden.outrider.apply.haproxy.sync.ManagedAndUnmatchedServices;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
-import org.bolabaden.outrider.apply.haproxy.sync.ReconciliationSnapshot;
 import org.bolabaden.outrider.apply.haproxy.sync.ServerOverridesBeforeRestart;
 import org.bolabaden.outrider.apply.haproxy.traffic.BalancingConfigReader;
 import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
@@ -54,7 +54,7 @@ import org.bolabaden.outrider.support.observe.ResponseCounts;
 /** The stage that drives one running HAProxy: it applies plans, cuts sessions, and watches HAProxy's counters. */
 public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
     private final NonPrimarySessionCloser sessionShutdown;
-    private final HaproxyPlanApplier applier;
+    private final HaproxyReconcileLoop applier;
     private final PassiveChecks passiveChecks;
     private final BackendSessionCounter sessions;
     private final Set<ServicesYamlSection> unrendered;
@@ -67,7 +67,7 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
     public record Listeners(
             ReconcileMetricsListener applier,
             PrimarySwitchListener switches,
-            HaproxyPlanApplier.FirstMeeting meeting,
+            HaproxyReconcileLoop.FirstMeeting meeting,
             TrafficCountersListener traffic) {}
 
     private HaproxySyncStage(
@@ -83,12 +83,12 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
         RuntimeSocket runtime = rendered || master.isEmpty()
                 ? new RuntimeSocket(socket)
                 : StaleSocketDetector.noticedBy(master.get(), socket);
-        Optional<OldWorkerLimitEnforcer> sweep = master.filter(
+        Optional<OldWorkerSessionLimitEnforcer> sweep = master.filter(
                         _ -> ours.stream().anyMatch(NodeSettings.Template::isBuiltinOrCopy))
-                .map(reachable -> new OldWorkerLimitEnforcer(runtime, reachable, events));
+                .map(reachable -> new OldWorkerSessionLimitEnforcer(runtime, reachable, events));
         sessionShutdown = new NonPrimarySessionCloser(
                 runtime, master, sweep, events, listeners.switches(), Clock.systemUTC(), ClockAndSleeper.SYSTEM);
-        applier = new HaproxyPlanApplier(
+        applier = new HaproxyReconcileLoop(
                 runtime,
                 new HaproxyConfigLocator(
                         settings.haproxy().config(),
@@ -134,7 +134,7 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
     }
 
     /** Returns the applier, which carries plans out and proves reloads. */
-    public HaproxyPlanApplier applier() {
+    public HaproxyReconcileLoop applier() {
         return applier;
     }
 
@@ -153,7 +153,7 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
 
     /** Returns the health checks in the user's files, as far as these have been read. */
     public HaproxyCheckTimings writtenChecks() {
-        return applier.comparison().map(ReconciliationSnapshot::checks).orElse(HaproxyCheckTimings.NONE);
+        return applier.comparison().map(DesiredAndActualState::checks).orElse(HaproxyCheckTimings.NONE);
     }
 
     /** Returns true if HAProxy was asked and does not answer. */
@@ -191,7 +191,7 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
 
     /** Returns the plan that was sent to HAProxy last. */
     public Optional<Plan> lastPlan() {
-        return applier.comparison().map(ReconciliationSnapshot::plan);
+        return applier.comparison().map(DesiredAndActualState::plan);
     }
 
     /** Returns the counter of the clients' requests. */

@@ -12,8 +12,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.model.BasicAuthFile;
+import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRulesProvider;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.apply.render.model.TraefikRouterPlanProvider;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
@@ -49,10 +49,10 @@ public final class ConfigFileUpdateLoop implements Stage, DiagnosticsProvider {
     private final EventSink events;
     private final Preceding preceding;
     private final LongConsumer delivered;
-    private final TraefikRouterPlanProvider traefik;
+    private final RouterCoexistenceRulesProvider traefik;
     private final PeriodicWorker worker;
     private final Object lock = new Object();
-    private final ObservableValue<List<OutputStatus>> statuses = new ObservableValue<>(List.of());
+    private final ObservableValue<List<RenderedFileStatus>> statuses = new ObservableValue<>(List.of());
     private volatile List<Cause> catchAlls = List.of();
 
     // Only the stage's thread uses these fields.
@@ -64,7 +64,7 @@ public final class ConfigFileUpdateLoop implements Stage, DiagnosticsProvider {
     private RenderSchedule pace =
             new RenderSchedule(System.nanoTime(), RenderSchedule.NEVER, RenderSchedule.NEVER, false, true);
     private boolean forced;
-    private List<CompletableFuture<List<OutputStatus>>> waiting = new ArrayList<>();
+    private List<CompletableFuture<List<RenderedFileStatus>>> waiting = new ArrayList<>();
 
     /**
      * The inputs from which the files are rendered.
@@ -119,7 +119,7 @@ public final class ConfigFileUpdateLoop implements Stage, DiagnosticsProvider {
         void await(long plan) throws InterruptedException;
     }
 
-    private record Round(Wanted wanted, boolean forced, List<CompletableFuture<List<OutputStatus>>> waiting) {
+    private record Round(Wanted wanted, boolean forced, List<CompletableFuture<List<RenderedFileStatus>>> waiting) {
         ConfigFileUpdater.Mode mode() {
             return forced
                     ? ConfigFileUpdater.Mode.FORCE
@@ -139,7 +139,7 @@ public final class ConfigFileUpdateLoop implements Stage, DiagnosticsProvider {
             EventSink events,
             Preceding preceding,
             LongConsumer delivered,
-            TraefikRouterPlanProvider traefik) {
+            RouterCoexistenceRulesProvider traefik) {
         this.preceding = preceding;
         this.traefik = traefik;
         this.outputs = outputs;
@@ -183,8 +183,8 @@ public final class ConfigFileUpdateLoop implements Stage, DiagnosticsProvider {
      *
      * @param force true to overwrite files that a user has edited
      */
-    public CompletionStage<List<OutputStatus>> now(boolean force) {
-        CompletableFuture<List<OutputStatus>> done = new CompletableFuture<>();
+    public CompletionStage<List<RenderedFileStatus>> now(boolean force) {
+        CompletableFuture<List<RenderedFileStatus>> done = new CompletableFuture<>();
         locked(() -> {
             forced |= force;
             waiting.add(done);
@@ -207,7 +207,7 @@ public final class ConfigFileUpdateLoop implements Stage, DiagnosticsProvider {
     }
 
     /** Returns the status of each output. */
-    public List<OutputStatus> statuses() {
+    public List<RenderedFileStatus> statuses() {
         return statuses.get().stream().map(this::noted).toList();
     }
 
@@ -215,15 +215,15 @@ public final class ConfigFileUpdateLoop implements Stage, DiagnosticsProvider {
      * Adds the notes for the operator about Outrider's routers to the status of the built-in Traefik file. That file
      * may be in effect and still lack routers that the user expects.
      */
-    private OutputStatus noted(OutputStatus status) {
+    private RenderedFileStatus noted(RenderedFileStatus status) {
         List<String> notes = traefik.notes();
         boolean builtin = status.template().isBuiltinOrCopy();
         return notes.isEmpty()
                         || !builtin
                         || ProxyKind.of(status.template()) != ProxyKind.TRAEFIK
-                        || status.state() != OutputStatus.State.LIVE
+                        || status.state() != RenderedFileStatus.State.LIVE
                 ? status
-                : new OutputStatus(
+                : new RenderedFileStatus(
                         status.template(), status.state(), Optional.of(String.join("; ", notes)), status.since());
     }
 
@@ -274,7 +274,7 @@ public final class ConfigFileUpdateLoop implements Stage, DiagnosticsProvider {
             if (outputs.isUnfinished()) {
                 locked(() -> pace = pace.wanted(false, pace.undecided(), System.nanoTime()));
             }
-            if (statuses.get().stream().noneMatch(status -> status.state() == OutputStatus.State.CHECKING)) {
+            if (statuses.get().stream().noneMatch(status -> status.state() == RenderedFileStatus.State.CHECKING)) {
                 delivered.accept(round.wanted().plan().sequence());
             }
             catchAlls =

@@ -19,9 +19,9 @@ import org.bolabaden.outrider.apply.render.check.ValidateCommand;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.apply.render.store.OutputStore;
+import org.bolabaden.outrider.apply.render.store.RenderedConfigText;
 import org.bolabaden.outrider.apply.render.store.RenderedFileState;
-import org.bolabaden.outrider.apply.render.store.RenderedOutput;
+import org.bolabaden.outrider.apply.render.store.RenderedFileStateStore;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
@@ -46,10 +46,10 @@ public final class ConfigFileUpdater implements AutoCloseable {
     private static final String RENDERING = "rendering ";
 
     private final Renderer renderer;
-    private final OutputStore store;
+    private final RenderedFileStateStore store;
     private final InstantSource clock;
-    private final OutputRetryBackoff retries = new OutputRetryBackoff();
-    private final OutputEvents reports;
+    private final RenderedFileRetryBackoff retries = new RenderedFileRetryBackoff();
+    private final RenderedFileStatusReporter reports;
     private final RenderedConfigValidator checking;
     private final List<DiagnosticsProvider> causeSources;
     private volatile List<Template> current = List.of();
@@ -57,11 +57,11 @@ public final class ConfigFileUpdater implements AutoCloseable {
     private final RenderDryRun previewing;
     private final ProcessRunner commands;
     private final ParallelValidateCommandRunner validations;
-    private final OutputFileWriter writing;
+    private final RenderedFileWriter writing;
     private final RenderedFileCommitter committing;
     private final ProxyReloadCoordinator reloading;
     private final RenderCache renderings;
-    private final WorldReadableOutputs exposed;
+    private final WorldReadableSecretsReporter exposed;
     private final SocketlessHaproxyReloadPolicy steering;
 
     /** How an update treats rendered files that a user has edited. */
@@ -87,7 +87,7 @@ public final class ConfigFileUpdater implements AutoCloseable {
      */
     public ConfigFileUpdater(
             Renderer renderer,
-            OutputStore store,
+            RenderedFileStateStore store,
             Map<ProxyKind, RenderedConfigCheck> checks,
             Map<ProxyKind, ReloadStrategy> reloads,
             ProcessRunner commands,
@@ -114,7 +114,7 @@ public final class ConfigFileUpdater implements AutoCloseable {
      */
     ConfigFileUpdater(
             Renderer renderer,
-            OutputStore store,
+            RenderedFileStateStore store,
             Map<ProxyKind, RenderedConfigCheck> checks,
             Map<ProxyKind, ReloadStrategy> reloads,
             ProcessRunner commands,
@@ -128,8 +128,8 @@ public final class ConfigFileUpdater implements AutoCloseable {
         this.steering = new SocketlessHaproxyReloadPolicy(clock);
         this.store = store;
         this.clock = clock;
-        this.reports = new OutputEvents(events, metrics);
-        this.exposed = new WorldReadableOutputs(events);
+        this.reports = new RenderedFileStatusReporter(events, metrics);
+        this.exposed = new WorldReadableSecretsReporter(events);
         this.commands = commands;
         this.checking = new RenderedConfigValidator(checks);
         this.causeSources = checks.values().stream()
@@ -139,7 +139,7 @@ public final class ConfigFileUpdater implements AutoCloseable {
         this.completing = new UserConfigSectionsMerger(store, checking);
         this.previewing = new RenderDryRun(renderer, store, completing, checking, validation);
         this.validations = new ParallelValidateCommandRunner(validation, lateVerdict);
-        this.writing = new OutputFileWriter(store, reports, clock);
+        this.writing = new RenderedFileWriter(store, reports, clock);
         this.committing = new RenderedFileCommitter(
                 checking, validations, writing, store, reports, retries, clock, commands::stopped);
         this.reloading = new ProxyReloadCoordinator(
@@ -153,14 +153,15 @@ public final class ConfigFileUpdater implements AutoCloseable {
      * @param models gives the model for each template
      * @return the status of each output, in the same order
      */
-    public synchronized List<OutputStatus> apply(
+    public synchronized List<RenderedFileStatus> apply(
             List<Template> templates, Function<Template, TemplateModel> models, Mode mode) {
         return store.withLock(() -> round(templates, models, mode));
     }
 
-    private List<OutputStatus> round(List<Template> templates, Function<Template, TemplateModel> models, Mode mode) {
-        List<WrittenOutput> standing = new ArrayList<>();
-        List<WrittenOutput> committed = new ArrayList<>();
+    private List<RenderedFileStatus> round(
+            List<Template> templates, Function<Template, TemplateModel> models, Mode mode) {
+        List<WrittenConfigFile> standing = new ArrayList<>();
+        List<WrittenConfigFile> committed = new ArrayList<>();
         Map<Template, TemplateModel> used = new HashMap<>();
         validations.retain(templates);
         renderings.retain(templates);
@@ -181,8 +182,8 @@ public final class ConfigFileUpdater implements AutoCloseable {
         steering.wrote(committed);
         standing.addAll(committed);
         current = standing.stream()
-                .filter(WrittenOutput::needsReload)
-                .map(WrittenOutput::template)
+                .filter(WrittenConfigFile::needsReload)
+                .map(WrittenConfigFile::template)
                 .toList();
         reloading.reload(standing, templates);
         standing.forEach(written -> exposed.look(written.rendered(), used.computeIfAbsent(written.template(), models)));
@@ -195,7 +196,8 @@ public final class ConfigFileUpdater implements AutoCloseable {
         return reports.statuses(templates);
     }
 
-    private void take(FileOverwriteDecision action, List<WrittenOutput> standing, List<FileOverwriteDecision.Due> due) {
+    private void take(
+            FileOverwriteDecision action, List<WrittenConfigFile> standing, List<FileOverwriteDecision.Due> due) {
         switch (action) {
             case FileOverwriteDecision.Settled settled -> standing.add(settled(settled));
             case FileOverwriteDecision.Due next -> due.add(next);
@@ -244,8 +246,8 @@ public final class ConfigFileUpdater implements AutoCloseable {
             RenderedFileState known = store.record(output);
             RenderedFileState record = completing.withUsersEdit(template, known, file);
             TemplateModel whole = completing.complete(template, model, file, mode == Mode.FORCE);
-            RenderedOutput text = renderings.of(template, whole, record, file);
-            RenderedOutput rendered = byReload ? text.withoutSocket() : text;
+            RenderedConfigText text = renderings.of(template, whole, record, file);
+            RenderedConfigText rendered = byReload ? text.withoutSocket() : text;
             FileOverwriteDecision action = FileOverwriteDecision.of(
                     rendered, record, file, mode == Mode.FORCE, disk -> checking.lost(rendered, disk));
             if (!record.equals(known) && action instanceof FileOverwriteDecision.Settled) {
@@ -261,9 +263,10 @@ public final class ConfigFileUpdater implements AutoCloseable {
             if (mistake.runaway()) {
                 retries.failed(output, rendering(template, model), clock.instant());
             }
-            finish(OutputResult.rejected(template, mistake.getMessage() + "; " + output + " stays as it is"));
+            finish(RenderedFileUpdateResult.rejected(
+                    template, mistake.getMessage() + "; " + output + " stays as it is"));
         } catch (IOException unreadable) {
-            finish(OutputResult.notWritten(
+            finish(RenderedFileUpdateResult.notWritten(
                     template, output + ": the existing file cannot be read: " + ErrorText.words(unreadable)));
         }
         return Optional.empty();
@@ -282,21 +285,21 @@ public final class ConfigFileUpdater implements AutoCloseable {
         return RENDERING + renderer.sources(template.input()) + " " + model.registry();
     }
 
-    private boolean waits(RenderedOutput rendered) {
+    private boolean waits(RenderedConfigText rendered) {
         return retries.waits(rendered.output(), RenderedFileCommitter.hanging(rendered.template()), clock.instant())
                 || retries.waits(rendered.output(), RenderedFileCommitter.attempt(rendered), clock.instant())
                 || retries.waits(rendered.output(), ProxyReloadCoordinator.attempt(rendered), clock.instant());
     }
 
-    private WrittenOutput settled(FileOverwriteDecision.Settled settled) {
+    private WrittenConfigFile settled(FileOverwriteDecision.Settled settled) {
         RenderedFileState before = settled.record();
-        RenderedOutput rendered = settled.rendered();
+        RenderedConfigText rendered = settled.rendered();
         boolean remembered = before.written().equals(Optional.of(rendered.fingerprint()))
                 && before.writing().isEmpty();
         RenderedFileState after = remembered ? before : before.wrote(rendered, clock.instant());
         // If Outrider has no saved state for the file and it already has the right text, assume that the proxy has
         // loaded it.
-        return new WrittenOutput(
+        return new WrittenConfigFile(
                 rendered,
                 before,
                 before.known() ? after : after.live(Optional.of(rendered.mark())),
@@ -306,7 +309,7 @@ public final class ConfigFileUpdater implements AutoCloseable {
 
     private void hold(FileOverwriteDecision.Held held) {
         writing.hold(held);
-        finish(OutputResult.held(held));
+        finish(RenderedFileUpdateResult.held(held));
     }
 
     /**
@@ -315,8 +318,8 @@ public final class ConfigFileUpdater implements AutoCloseable {
      */
     private void restore(Template template) {
         boolean refused = reports.status(template)
-                .map(status ->
-                        status.state() == OutputStatus.State.REJECTED || status.state() == OutputStatus.State.FAILED)
+                .map(status -> status.state() == RenderedFileStatus.State.REJECTED
+                        || status.state() == RenderedFileStatus.State.FAILED)
                 .orElse(false);
         if (!refused) {
             return;
@@ -354,7 +357,7 @@ public final class ConfigFileUpdater implements AutoCloseable {
         commands.close();
     }
 
-    private void finish(OutputResult finish) {
+    private void finish(RenderedFileUpdateResult finish) {
         reports.finish(finish, clock.instant());
     }
 

@@ -5,14 +5,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.render.engine.PerServiceRenderedTextCache;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
-import org.bolabaden.outrider.apply.render.engine.ServiceFragmentCache;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.apply.render.model.ServiceModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
+import org.bolabaden.outrider.apply.render.store.RenderedConfigText;
 import org.bolabaden.outrider.apply.render.store.RenderedFileState;
-import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.files.FileContent;
@@ -33,8 +33,8 @@ final class RenderCache {
     private record Last(TemplateModel model, String fingerprint, String structure) {}
 
     private record Texts(
-            ServiceFragmentCache whole,
-            ServiceFragmentCache structure,
+            PerServiceRenderedTextCache whole,
+            PerServiceRenderedTextCache structure,
             KeyedMemoizer<String, ServiceModel> structures) {}
 
     RenderCache(Renderer renderer) {
@@ -54,33 +54,34 @@ final class RenderCache {
      * Renders an output, unless its model and file are unchanged. A user's template is rendered each time, since it or
      * its includes may have been edited.
      */
-    RenderedOutput of(Template template, TemplateModel model, RenderedFileState record, Optional<FileContent> file)
+    RenderedConfigText of(Template template, TemplateModel model, RenderedFileState record, Optional<FileContent> file)
             throws TemplateException {
         Last before = last.get(template);
         if (before != null
                 && file.isPresent()
                 && file.get().fingerprint().equals(before.fingerprint)
                 && before.model.equals(model)) {
-            return new RenderedOutput(template, file.get().text(), before.fingerprint, before.structure);
+            return new RenderedConfigText(template, file.get().text(), before.fingerprint, before.structure);
         }
-        RenderedOutput rendered = render(template, model, record);
+        RenderedConfigText rendered = render(template, model, record);
         if (template.isBuiltin()) {
             last.put(template, new Last(model, rendered.fingerprint(), rendered.structure()));
         }
         return rendered;
     }
 
-    private RenderedOutput render(Template template, TemplateModel model, RenderedFileState record)
+    private RenderedConfigText render(Template template, TemplateModel model, RenderedFileState record)
             throws TemplateException {
         Texts kept = texts.computeIfAbsent(
                 template,
-                first -> new Texts(new ServiceFragmentCache(), new ServiceFragmentCache(), new KeyedMemoizer<>()));
+                first -> new Texts(
+                        new PerServiceRenderedTextCache(), new PerServiceRenderedTextCache(), new KeyedMemoizer<>()));
         String text = renderer.render(template.input(), model, kept.whole());
         String fingerprint = FileContent.of(text).fingerprint();
         boolean asBefore = record.written().equals(Optional.of(fingerprint));
         Optional<String> known = asBefore ? record.structure() : Optional.empty();
         String structure = known.or(() -> structure(template, model, kept)).orElse(fingerprint);
-        return new RenderedOutput(template, text, fingerprint, structure);
+        return new RenderedConfigText(template, text, fingerprint, structure);
     }
 
     /**

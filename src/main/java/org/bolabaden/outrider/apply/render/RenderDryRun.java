@@ -17,9 +17,9 @@ import org.bolabaden.outrider.apply.render.check.ValidateResult;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.apply.render.store.OutputStore;
+import org.bolabaden.outrider.apply.render.store.RenderedConfigText;
 import org.bolabaden.outrider.apply.render.store.RenderedFileState;
-import org.bolabaden.outrider.apply.render.store.RenderedOutput;
+import org.bolabaden.outrider.apply.render.store.RenderedFileStateStore;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.DirectoryListing;
@@ -29,7 +29,7 @@ import org.bolabaden.outrider.support.files.ScratchDirectory;
 /** Renders and checks in a directory of its own, so that nothing changes and no output's directory need exist. */
 record RenderDryRun(
         Renderer renderer,
-        OutputStore store,
+        RenderedFileStateStore store,
         UserConfigSectionsMerger completing,
         RenderedConfigValidator checking,
         ValidateCommand validation) {
@@ -75,11 +75,11 @@ record RenderDryRun(
             return Optional.empty();
         }
         RenderedFileState record = completing.withUsersEdit(template, store.record(template.output()), file);
-        RenderedOutput rendered =
-                new RenderedOutput(template, text, FileContent.of(text).fingerprint(), "");
+        RenderedConfigText rendered =
+                new RenderedConfigText(template, text, FileContent.of(text).fingerprint(), "");
         return FileOverwriteDecision.of(rendered, record, file, false, disk -> checking.lost(rendered, disk))
                         instanceof FileOverwriteDecision.Held held
-                ? OutputResult.held(held).reason()
+                ? RenderedFileUpdateResult.held(held).reason()
                 : Optional.empty();
     }
 

@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
-import org.bolabaden.outrider.apply.render.check.PreviousOutput;
+import org.bolabaden.outrider.apply.render.check.PreviousRenderedFile;
 import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.apply.render.store.RenderedOutput;
+import org.bolabaden.outrider.apply.render.store.RenderedConfigText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.files.FileContent;
@@ -50,7 +50,7 @@ record RenderedConfigValidator(Map<ProxyKind, RenderedConfigCheck> checks) {
      * Returns the named definitions, such as {@code frontend stats}, that a proxy's file would lose if the newly
      * rendered text replaced it.
      */
-    List<String> lost(RenderedOutput next, FileContent disk) {
+    List<String> lost(RenderedConfigText next, FileContent disk) {
         return of(next.proxy()).lost(disk.text(), next.text());
     }
 
@@ -58,7 +58,7 @@ record RenderedConfigValidator(Map<ProxyKind, RenderedConfigCheck> checks) {
      * Adds to the template's model what depends on this machine or on the previous file, such as IPv6 support and the
      * user's own sections.
      */
-    TemplateModel complete(Template template, TemplateModel model, PreviousOutput earlier) {
+    TemplateModel complete(Template template, TemplateModel model, PreviousRenderedFile earlier) {
         return of(ProxyKind.of(template)).complete(model, earlier);
     }
 

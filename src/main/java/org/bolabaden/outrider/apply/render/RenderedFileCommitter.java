@@ -10,8 +10,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
 import org.bolabaden.outrider.apply.render.check.ValidateResult;
-import org.bolabaden.outrider.apply.render.store.OutputStore;
-import org.bolabaden.outrider.apply.render.store.RenderedOutput;
+import org.bolabaden.outrider.apply.render.store.RenderedConfigText;
+import org.bolabaden.outrider.apply.render.store.RenderedFileStateStore;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
@@ -27,17 +27,17 @@ import org.bolabaden.outrider.support.files.FileContent;
 record RenderedFileCommitter(
         RenderedConfigValidator checking,
         ParallelValidateCommandRunner trials,
-        OutputFileWriter writing,
-        OutputStore store,
-        OutputEvents reports,
-        OutputRetryBackoff retries,
+        RenderedFileWriter writing,
+        RenderedFileStateStore store,
+        RenderedFileStatusReporter reports,
+        RenderedFileRetryBackoff retries,
         InstantSource clock,
         BooleanSupplier stopped) {
     /**
      * Identifies an attempt to write this text, so that its retry is delayed after a refusal. Another text or another
      * validate command is another attempt, and is tried at once.
      */
-    static String attempt(RenderedOutput rendered) {
+    static String attempt(RenderedConfigText rendered) {
         return "text " + rendered.fingerprint() + " " + rendered.template().validate();
     }
 
@@ -67,7 +67,7 @@ record RenderedFileCommitter(
      * Validates and writes the rendered files that need replacing, and those whose validate command has finished since
      * an earlier update. Returns the files that were written.
      */
-    List<WrittenOutput> commit(List<FileOverwriteDecision.Due> due, List<Template> templates) {
+    List<WrittenConfigFile> commit(List<FileOverwriteDecision.Due> due, List<Template> templates) {
         List<ValidateCommandExecution> resumed = trials.resumed();
         if (due.isEmpty() && resumed.isEmpty()) {
             return List.of();
@@ -83,7 +83,7 @@ record RenderedFileCommitter(
             List<ValidateCommandExecution> all = begin(fresh, problems);
             trials.await(all);
             all.addAll(resumed);
-            List<WrittenOutput> written = new ArrayList<>();
+            List<WrittenConfigFile> written = new ArrayList<>();
             for (ValidateCommandExecution run : all) {
                 if (run.verdict().isDone()) {
                     finish(run, problems.getOrDefault(run.template(), List.of()), written);
@@ -125,8 +125,8 @@ record RenderedFileCommitter(
         return begun;
     }
 
-    private void finish(ValidateCommandExecution run, List<String> problems, List<WrittenOutput> written) {
-        RenderedOutput rendered = run.due().rendered();
+    private void finish(ValidateCommandExecution run, List<String> problems, List<WrittenConfigFile> written) {
+        RenderedConfigText rendered = run.due().rendered();
         if (!problems.isEmpty()) {
             reject(rendered, problems, attempt(rendered));
             return;
@@ -139,7 +139,7 @@ record RenderedFileCommitter(
         }
     }
 
-    private void replace(ValidateCommandExecution run, List<WrittenOutput> written) {
+    private void replace(ValidateCommandExecution run, List<WrittenConfigFile> written) {
         try {
             written.add(writing.commit(run.due(), run.file()));
         } catch (IOException fault) {
@@ -154,7 +154,7 @@ record RenderedFileCommitter(
                 + ") is still checking the new file, for at most "
                 + trials.limit().toSeconds()
                 + " s; the file stays as it is until then";
-        reports.finish(OutputResult.checking(run.template(), reason), clock.instant());
+        reports.finish(RenderedFileUpdateResult.checking(run.template(), reason), clock.instant());
     }
 
     private static List<CandidateConfigFile> candidates(
@@ -184,22 +184,23 @@ record RenderedFileCommitter(
         return candidates;
     }
 
-    private void reject(RenderedOutput rendered, List<String> problems, String attempt) {
+    private void reject(RenderedConfigText rendered, List<String> problems, String attempt) {
         retries.failed(rendered.output(), attempt, clock.instant());
         String kept = store.reject(rendered)
                 .map(path -> "; the rejected configuration is kept as " + path)
                 .orElse("");
         reports.finish(
-                OutputResult.rejected(
+                RenderedFileUpdateResult.rejected(
                         rendered.template(),
                         rendered.output() + ": stays as it is: " + ErrorText.joined(problems) + kept),
                 clock.instant());
     }
 
-    private void notWritten(RenderedOutput rendered, IOException fault) {
+    private void notWritten(RenderedConfigText rendered, IOException fault) {
         retries.failed(rendered.output(), attempt(rendered), clock.instant());
         reports.finish(
-                OutputResult.notWritten(rendered.template(), ErrorText.notWritten(rendered.output(), fault)),
+                RenderedFileUpdateResult.notWritten(
+                        rendered.template(), ErrorText.notWritten(rendered.output(), fault)),
                 clock.instant());
     }
 }

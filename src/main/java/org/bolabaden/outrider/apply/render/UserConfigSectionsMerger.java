@@ -1,11 +1,11 @@
 package org.bolabaden.outrider.apply.render;
 
 import java.util.Optional;
-import org.bolabaden.outrider.apply.render.check.PreviousOutput;
+import org.bolabaden.outrider.apply.render.check.PreviousRenderedFile;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.apply.render.store.HistoryEntry;
-import org.bolabaden.outrider.apply.render.store.OutputStore;
+import org.bolabaden.outrider.apply.render.store.RenderedFileHistoryEntry;
 import org.bolabaden.outrider.apply.render.store.RenderedFileState;
+import org.bolabaden.outrider.apply.render.store.RenderedFileStateStore;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.FileContent;
 
@@ -13,12 +13,12 @@ import org.bolabaden.outrider.support.files.FileContent;
  * Adds to a template's model the parts of the previous file that are kept, such as the user's own HAProxy sections. It
  * also recognises edits that touch only those parts.
  */
-record UserConfigSectionsMerger(OutputStore store, RenderedConfigValidator checking) {
+record UserConfigSectionsMerger(RenderedFileStateStore store, RenderedConfigValidator checking) {
     TemplateModel complete(Template template, TemplateModel model, Optional<FileContent> disk, boolean force) {
         return checking.complete(
                 template,
                 model,
-                new PreviousOutput(
+                new PreviousRenderedFile(
                         template.kind(),
                         template.output(),
                         disk.map(FileContent::text),
@@ -34,7 +34,7 @@ record UserConfigSectionsMerger(OutputStore store, RenderedConfigValidator check
         if (disk.isEmpty() || !record.known() || record.wrote(disk.get())) {
             return record;
         }
-        return store.newest(template.output(), record, HistoryEntry::ours)
+        return store.newest(template.output(), record, RenderedFileHistoryEntry::ours)
                 .filter(ours ->
                         checking.sameButForUsersPart(template, ours.content().text(), disk.get()))
                 .map(ours -> record.edited(disk.get()))

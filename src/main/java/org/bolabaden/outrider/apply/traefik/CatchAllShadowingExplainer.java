@@ -70,7 +70,7 @@ final class CatchAllShadowingExplainer {
                 .map(file -> FileConfigParser.read(file.getKey().toString(), file.getValue()))
                 .reduce(FileConfigParser.read(template.output().toString(), text), TraefikConfig::with);
         UserTraefikConfiguration inFiles = UserTraefikConfiguration.of(files, Optional.empty(), settings, false);
-        ShadowedSites sites = new ShadowedSites(inFiles.routers(), services);
+        SitesShadowedByCatchAll sites = new SitesShadowedByCatchAll(inFiles.routers(), services);
         // A built-in template leaves a router out only on purpose, and says why.
         List<String> unrouted = template.isBuiltinOrCopy() ? List.of() : sites.withoutRouter();
         return catchAlls(around.all() ? around : inFiles)
@@ -82,10 +82,10 @@ final class CatchAllShadowingExplainer {
                 .toList();
     }
 
-    /** A catch-all with a guard is meant to come first, and {@link RouterPlanner} leaves the hosts to it. */
+    /** A catch-all with a guard is meant to come first, and {@link RouterCoexistencePlanner} leaves the hosts to it. */
     private static Stream<UserDefinedRouter> catchAlls(UserTraefikConfiguration configuration) {
         return configuration.routers().stream()
-                .filter(router -> router.priority() > RouterPlanner.LAST && router.isCatchAll())
+                .filter(router -> router.priority() > RouterCoexistencePlanner.LAST && router.isCatchAll())
                 .filter(router -> router.overlap() != Overlap.NONE && !configuration.guards(router));
     }
 

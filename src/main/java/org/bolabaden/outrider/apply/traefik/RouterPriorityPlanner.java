@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
-import org.bolabaden.outrider.apply.traefik.RouterPlanner.Note;
+import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules;
+import org.bolabaden.outrider.apply.traefik.RouterCoexistencePlanner.Note;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
 
@@ -58,7 +58,7 @@ record RouterPriorityPlanner(
                             true,
                             "may be served without its authentication or IP allowlist by " + router.shown()
                                     + ", whose priority is too high; expected one below " + HUGE));
-            return new Rank(TraefikRouterPlan.ABOVE_LABELS, true);
+            return new Rank(RouterCoexistenceRules.ABOVE_LABELS, true);
         }
         Optional<UserDefinedRouter> open =
                 present().filter(this::servesAllUnguarded).max(Comparator.comparingInt(UserDefinedRouter::priority));
@@ -92,12 +92,13 @@ record RouterPriorityPlanner(
     }
 
     private Stream<UserDefinedRouter> present() {
-        return taking.stream().filter(router -> router.present() && router.priority() > RouterPlanner.LAST);
+        return taking.stream().filter(router -> router.present() && router.priority() > RouterCoexistencePlanner.LAST);
     }
 
     private boolean isGuarded() {
         return service.site().isGuarded()
-                || around.guards(RouterPlanner.qualified(service.middlewares().orElse(List.of())));
+                || around.guards(
+                        RouterCoexistencePlanner.qualified(service.middlewares().orElse(List.of())));
     }
 
     private boolean servesAllUnguarded(UserDefinedRouter router) {

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.apply.render.model.HostMatcherSyntaxSelector;
-import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan.OfService;
-import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan.Patterns;
+import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules.OfService;
+import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules.Patterns;
 import org.bolabaden.outrider.apply.render.model.TraefikRules;
-import org.bolabaden.outrider.apply.traefik.RouterPlanner.Note;
+import org.bolabaden.outrider.apply.traefik.RouterCoexistencePlanner.Note;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
@@ -73,7 +73,7 @@ record RouterTlsOptionsPlanner(
      */
     private boolean hasRouterForEveryHost() {
         return around.routers().stream()
-                .anyMatch(router -> router.takesEveryHost() && router.priority() >= RouterPlanner.LAST);
+                .anyMatch(router -> router.takesEveryHost() && router.priority() >= RouterCoexistencePlanner.LAST);
     }
 
     private void hold(Service service, String why) {

@@ -98,7 +98,7 @@ public record UserDefinedRouter(
      * priority, or a pattern's hosts at the lowest priority.
      */
     boolean takesWhatIsLeft() {
-        return !isGuessed() && CatchAllRouterDetector.isOne(rule, priority <= RouterPlanner.LAST);
+        return !isGuessed() && CatchAllRouterDetector.isOne(rule, priority <= RouterCoexistencePlanner.LAST);
     }
 
     /** Returns true if the router stands for a part of a file that could not be read. */

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
-import org.bolabaden.outrider.apply.traefik.check.ProviderDefinitionIndex;
+import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules;
+import org.bolabaden.outrider.apply.traefik.check.DynamicConfigNameIndex;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
@@ -29,7 +29,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
  * @param middlewares by full name
  * @param all true if Traefik's API told it, so that nothing is missing
  * @param entrances what its entry points mean for Outrider's routers
- * @param takenNames the names in the user's files that Outrider's file could have too: see {@link TraefikRouterPlan#takenNames}
+ * @param takenNames the names in the user's files that Outrider's file could have too: see {@link RouterCoexistenceRules#takenNames}
  */
 public record UserTraefikConfiguration(
         Optional<TraefikVersion> version,
@@ -69,7 +69,7 @@ public record UserTraefikConfiguration(
     }
 
     private static Set<String> takenNames(TraefikConfig files) {
-        Stream<String> middlewares = TraefikRouterPlan.OFFERED_MIDDLEWARES.stream()
+        Stream<String> middlewares = RouterCoexistenceRules.OFFERED_MIDDLEWARES.stream()
                 .filter(name -> !files.unreadableFiles().isEmpty()
                         || files.http()
                                 .middlewares()
@@ -77,7 +77,7 @@ public record UserTraefikConfiguration(
         // The name of a discovered service begins with a full host name, so it has a dot.
         Stream<String> likeHosts = Stream.concat(
                         files.http().routers().keySet().stream(), files.http().services().keySet().stream())
-                .map(ProviderDefinitionIndex::localName)
+                .map(DynamicConfigNameIndex::localName)
                 .filter(name -> name.contains("."));
         return Stream.concat(middlewares, likeHosts).collect(Collectors.toSet());
     }

@@ -19,7 +19,10 @@ import org.bolabaden.outrider.report.api.json.ServiceJson;
  * if the container has one, and its page works.
  */
 record ReadinessWait(
-        SidecarClient sidecar, RedeployAffectedBackends target, ReplacedContainers containers, SmokeCheck page) {
+        SidecarClient sidecar,
+        RedeployAffectedBackends target,
+        ReplacedContainers containers,
+        RedeploySmokeCheck page) {
     private static final Duration POLL = Duration.ofMillis(250);
     /** Two checks must pass, because the first may have reached the old container while it was stopping. */
     private static final int PROOFS = 2;

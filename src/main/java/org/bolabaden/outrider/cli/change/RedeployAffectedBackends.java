@@ -60,7 +60,7 @@ record RedeployAffectedBackends(
             String name,
             List<ServiceJson.Service> services,
             List<DiscoveredRoutesJson.Application> applications,
-            FailedRedeployDrains left)
+            DrainsLeftByFailedRedeploys left)
             throws IOException {
         List<Candidate> all = candidates(services, applications);
         List<Candidate> found = all.stream().filter(one -> one.isCalled(name)).toList();
@@ -78,7 +78,9 @@ record RedeployAffectedBackends(
                 name, named.stream().map(ServiceJson.Service::name).collect(Collectors.toSet()));
         List<ServiceJson.Service> own = services.stream()
                 .filter(service -> (named.contains(service) && !runsOnlyElsewhere(service))
-                        || leftOut.stream().map(FailedRedeployDrains::service).anyMatch(service.name()::equals))
+                        || leftOut.stream()
+                                .map(DrainsLeftByFailedRedeploys::service)
+                                .anyMatch(service.name()::equals))
                 .toList();
         if (own.isEmpty()) {
             throw new IOException(

@@ -63,7 +63,8 @@ public final class RedeployCommand extends BaseCommand {
                 sidecar.list("/api/v1/services", ServiceJson.Service.class),
                 sidecar.get("/api/v1/discovered", DiscoveredRoutesJson.Discovered.class)
                         .applications(),
-                FailedRedeployDrains.of(sidecar.list("/api/v1/drains", DrainsJson.Drain.class), settings.node()));
+                DrainsLeftByFailedRedeploys.of(
+                        sidecar.list("/api/v1/drains", DrainsJson.Drain.class), settings.node()));
         List<String> alone = target.alone();
         boolean goOn = anyway || alone.isEmpty() || agreed(terminal, String.join(", ", alone));
         if (!goOn) {

@@ -173,7 +173,7 @@ final class Redeployment {
 
     private int replace(List<String> command, String typed) throws Exception {
         RedeployFailedRequestsCheck visitors = RedeployFailedRequestsCheck.fromNow(sidecar, target);
-        ReadinessWait answer = new ReadinessWait(sidecar, target, containers, new SmokeCheck(sidecar, target));
+        ReadinessWait answer = new ReadinessWait(sidecar, target, containers, new RedeploySmokeCheck(sidecar, target));
         Optional<String> goodImage =
                 containers.image().filter(_ -> target.leftOut().isEmpty());
         terminal.say("$ " + typed);
@@ -212,7 +212,7 @@ final class Redeployment {
                         path(one),
                         JsonNodeFactory.instance
                                 .objectNode()
-                                .put("reason", FailedRedeployDrains.reason(target.name())));
+                                .put("reason", DrainsLeftByFailedRedeploys.reason(target.name())));
             }
             terminal.say("it stays drained on this node; to send it traffic anyway: " + undrainCommands());
         } catch (SidecarClient.RefusedException refused) {

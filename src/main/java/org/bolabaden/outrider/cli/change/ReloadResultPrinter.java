@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import org.bolabaden.outrider.cli.client.Json;
+import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.BaseCommand;
-import org.bolabaden.outrider.cli.offline.OfflineProxyConfigPlan;
+import org.bolabaden.outrider.cli.offline.ProxyConfigComputedByCli;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.report.api.json.StatusJson;
 import org.bolabaden.outrider.report.api.json.StatusJson.Output;
@@ -51,7 +51,7 @@ record ReloadResultPrinter(Terminal terminal, boolean json, boolean registry) {
     }
 
     /** Prints the outputs that the command writes itself, and returns the exit code. */
-    int print(OfflineProxyConfigPlan.Delivery delivery) throws IOException {
+    int print(ProxyConfigComputedByCli.Delivery delivery) throws IOException {
         return print(
                 new Round(Optional.empty(), StatusJson.outputs(delivery.first())),
                 () -> new Round(Optional.empty(), StatusJson.outputs(delivery.next())));
@@ -81,9 +81,10 @@ record ReloadResultPrinter(Terminal terminal, boolean json, boolean registry) {
         if (json) {
             ObjectNode whole = JsonNodeFactory.instance.objectNode().put("status", ok ? "ok" : "degraded");
             if (registry) {
-                last.registry().ifPresent(known -> whole.set("registry", Json.tree(known)));
+                last.registry().ifPresent(known -> whole.set("registry", ApiJsonMapper.tree(known)));
             }
-            terminal.say(whole.set("outputs", Json.tree(last.outputs())).toString());
+            terminal.say(
+                    whole.set("outputs", ApiJsonMapper.tree(last.outputs())).toString());
         } else {
             print(last, printed, true);
             if (last.outputs().isEmpty()) {

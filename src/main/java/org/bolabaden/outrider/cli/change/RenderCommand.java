@@ -5,7 +5,7 @@ import org.bolabaden.outrider.apply.render.ConfigFileUpdater;
 import org.bolabaden.outrider.apply.render.RenderPreview;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
-import org.bolabaden.outrider.cli.offline.OfflineProxyConfigPlan;
+import org.bolabaden.outrider.cli.offline.ProxyConfigComputedByCli;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import picocli.CommandLine.Command;
@@ -64,7 +64,7 @@ public final class RenderCommand extends JsonOutputBaseCommand {
 
     private int preview(Terminal terminal) throws Exception {
         List<RenderPreview> previews = ProgressSpinner.during(terminal, "rendering and checking", () -> {
-            OfflineProxyConfigPlan offline = OfflineProxyConfigPlan.load(files());
+            ProxyConfigComputedByCli offline = ProxyConfigComputedByCli.load(files());
             offline.shrunk().ifPresent(line -> terminal.remark("warning: " + line));
             return offline.previews();
         });
@@ -77,8 +77,8 @@ public final class RenderCommand extends JsonOutputBaseCommand {
         return previews.stream().allMatch(preview -> preview.problems().isEmpty()) ? exit : BAD_USAGE;
     }
 
-    private OfflineProxyConfigPlan.Delivery delivery() throws Exception {
-        OfflineProxyConfigPlan offline = OfflineProxyConfigPlan.load(files());
+    private ProxyConfigComputedByCli.Delivery delivery() throws Exception {
+        ProxyConfigComputedByCli offline = ProxyConfigComputedByCli.load(files());
         boolean shrinks =
                 allowShrink || (force && !overwrite && offline.shrunk().isPresent() && !holdsFiles(offline));
         boolean overwrites = overwrite || (force && !shrinks);
@@ -86,7 +86,7 @@ public final class RenderCommand extends JsonOutputBaseCommand {
                 .delivery(overwrites ? ConfigFileUpdater.Mode.FORCE : ConfigFileUpdater.Mode.NORMAL);
     }
 
-    private static boolean holdsFiles(OfflineProxyConfigPlan offline) {
+    private static boolean holdsFiles(ProxyConfigComputedByCli offline) {
         return offline.previews().stream().anyMatch(preview -> preview.held().isPresent());
     }
 }

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.apply.render.ConfigFileUpdater;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.offline.LoadedConfiguration;
-import org.bolabaden.outrider.cli.offline.OfflineProxyConfigPlan;
+import org.bolabaden.outrider.cli.offline.ProxyConfigComputedByCli;
 import org.bolabaden.outrider.cli.offline.SidecarHaproxySocketLookup;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
@@ -73,7 +73,7 @@ public final class RollbackCommand extends JsonOutputBaseCommand {
                     .orElseThrow(() ->
                             new IllegalStateException("the version chosen for the rollback is no longer in state_dir"))
                     .registry();
-            OfflineProxyConfigPlan offline = OfflineProxyConfigPlan.of(new LoadedConfiguration(settings, pinned));
+            ProxyConfigComputedByCli offline = ProxyConfigComputedByCli.of(new LoadedConfiguration(settings, pinned));
             return printer.print(ProgressSpinner.during(
                     terminal,
                     "rendering, checking and reloading",

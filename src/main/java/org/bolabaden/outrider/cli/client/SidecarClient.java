@@ -91,16 +91,16 @@ public final class SidecarClient {
     }
 
     public <T> T get(String path, Class<T> as) throws IOException {
-        return Json.read(get(path), as);
+        return ApiJsonMapper.read(get(path), as);
     }
 
     /** Gets an answer for which the sidecar first asks another program. */
     public <T> T await(String path, Class<T> as) throws IOException {
-        return Json.read(ask(new Request(HttpMethod.GET, path, "application/json", "", 4 * TIMEOUT_MS)), as);
+        return ApiJsonMapper.read(ask(new Request(HttpMethod.GET, path, "application/json", "", 4 * TIMEOUT_MS)), as);
     }
 
     public <T> List<T> list(String path, Class<T> of) throws IOException {
-        return Json.list(get(path), of);
+        return ApiJsonMapper.list(get(path), of);
     }
 
     /** Returns the lines of a text that the filter accepts. */
@@ -115,7 +115,7 @@ public final class SidecarClient {
 
     /** Asks the sidecar to read its configuration files again. */
     public StatusJson.Reloaded reload(String path) throws IOException {
-        return Json.read(change(HttpMethod.POST, path, ""), StatusJson.Reloaded.class);
+        return ApiJsonMapper.read(change(HttpMethod.POST, path, ""), StatusJson.Reloaded.class);
     }
 
     public JsonNode post(String path) throws IOException {

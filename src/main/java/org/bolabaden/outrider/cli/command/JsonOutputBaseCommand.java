@@ -4,7 +4,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.cli.client.Json;
+import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import picocli.CommandLine.Command;
@@ -39,7 +39,7 @@ public abstract class JsonOutputBaseCommand extends BaseCommand {
     public int tell(Object result, boolean healthy, Consumer<Terminal> printText) {
         Terminal terminal = terminal();
         if (json) {
-            terminal.say(Json.tree(result));
+            terminal.say(ApiJsonMapper.tree(result));
         } else {
             printText.accept(terminal);
         }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.cli.client.Json;
+import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
@@ -67,7 +67,7 @@ public final class DrainCommand extends JsonOutputBaseCommand {
                         .orElseThrow(
                                 () -> misused("--timeout is '" + text + "', expected a duration such as 60s or 5m")));
         SidecarClient sidecar = sidecar();
-        DrainsJson.Drain drain = Json.read(sidecar.put(target.path(), request()), DrainsJson.Drain.class);
+        DrainsJson.Drain drain = ApiJsonMapper.read(sidecar.put(target.path(), request()), DrainsJson.Drain.class);
         drain.warnings().orElse(List.of()).forEach(warning -> terminal.remark("outrider: " + warning));
         if (!json()) {
             terminal.say(DrainText.sentence(drain));

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.secret.FileOwnerAndMode;
-import org.bolabaden.outrider.support.secret.UntrustedWritablePath;
+import org.bolabaden.outrider.support.secret.PathWritableByOtherUsers;
 
 /**
  * Checks this machine for files, sockets and listeners that are open to too many users. {@link InsecureAccessWarnings} has the
@@ -45,13 +45,13 @@ final class InsecureAccessAudit {
         }
         lines.addAll(InsecureAccessWarnings.ofSockets(
                 settings,
-                socket -> UntrustedWritablePath.isForEverybody(
+                socket -> PathWritableByOtherUsers.isForEverybody(
                         FileOwnerAndMode.of(socket), FileOwnerAndMode.above(socket))));
         return lines;
     }
 
-    private static Optional<UntrustedWritablePath> writers(Path path, Set<Integer> trusted) {
-        return UntrustedWritablePath.of(FileOwnerAndMode.of(path), FileOwnerAndMode.above(path), trusted);
+    private static Optional<PathWritableByOtherUsers> writers(Path path, Set<Integer> trusted) {
+        return PathWritableByOtherUsers.of(FileOwnerAndMode.of(path), FileOwnerAndMode.above(path), trusted);
     }
 
     /**

@@ -24,13 +24,13 @@ import org.bolabaden.outrider.apply.render.model.BasicAuthFile;
 import org.bolabaden.outrider.apply.render.model.RateLimitWarnings;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.apply.traefik.PolledTraefikRouterPlanProvider;
+import org.bolabaden.outrider.apply.traefik.PolledRouterCoexistenceRulesProvider;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.GettingStartedHint;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.command.VulnerableProxyVersions;
 import org.bolabaden.outrider.cli.offline.BackendHealthSnapshot;
-import org.bolabaden.outrider.cli.offline.OfflineProxyConfigPlan;
+import org.bolabaden.outrider.cli.offline.ProxyConfigComputedByCli;
 import org.bolabaden.outrider.cli.offline.SidecarHaproxySocketLookup;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigFileKind;
@@ -145,7 +145,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
                 settings.templates(), System.getenv().getOrDefault("PATH", "")));
         Registry registry = fetched.get();
         warn(
-                OfflineProxyConfigPlan.shrunk(
+                ProxyConfigComputedByCli.shrunk(
                                 settings, registry, new RegistryHistory(files, settings.stateDir(), event -> {}))
                         .stream()
                         .toList());
@@ -169,7 +169,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
                         + " merge them, then delete the copy")
                 .toList());
         Plan plan = BackendHealthSnapshot.of(registry, Optional.empty()).plan(settings, registry, Drains.NONE);
-        PolledTraefikRouterPlanProvider traefik = PolledTraefikRouterPlanProvider.asked(settings);
+        PolledRouterCoexistenceRulesProvider traefik = PolledRouterCoexistenceRulesProvider.asked(settings);
         Function<Template, TemplateModel> models = TemplateModelBuilder.of(settings, registry.version(), plan, traefik);
         warn(traefik.notes());
         templates.stream()
@@ -250,7 +250,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
 
     /** Returns a warning for the running HAProxy and for the running Traefik if its release is unsafe. */
     private static List<String> releaseWarnings(
-            Optional<ActualState> haproxy, PolledTraefikRouterPlanProvider traefik) {
+            Optional<ActualState> haproxy, PolledRouterCoexistenceRulesProvider traefik) {
         VulnerableProxyVersions known = VulnerableProxyVersions.read();
         return Stream.of(
                         haproxy.flatMap(

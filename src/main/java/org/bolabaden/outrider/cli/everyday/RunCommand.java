@@ -59,7 +59,7 @@ public final class RunCommand extends BaseCommand {
     @Override
     public Integer call() throws Exception {
         ReloadSignalHandler signals = ReloadSignalHandler.takeOver();
-        ConfigurationDirectory files = UserStateDirectory.ifNeeded(withOptions(files()), System.getenv());
+        ConfigurationDirectory files = NonRootStateDirectoryFallback.ifNeeded(withOptions(files()), System.getenv());
         NodeSettings settings = files.settings();
         if (files.isEmpty()
                 && new RegistryHistory(files, settings.stateDir(), event -> {})

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.cli.client.Json;
+import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.inspect.IncidentsCommand;
@@ -125,7 +125,7 @@ public final class StatusCommand extends JsonOutputBaseCommand {
             return show(client, named(client, service));
         }
         JsonNode response = client.get("/api/v1/status");
-        StatusJson.Status status = Json.read(response, StatusJson.Status.class);
+        StatusJson.Status status = ApiJsonMapper.read(response, StatusJson.Status.class);
         List<ServiceJson.Service> services =
                 json() ? List.of() : client.list("/api/v1/services", ServiceJson.Service.class);
         // Also print the full table for a sidecar of an earlier release, which sends no summary of what is wrong.

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli.external;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Instant;
-import org.bolabaden.outrider.cli.client.Json;
+import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.report.api.json.CertificatesJson;
@@ -35,13 +35,13 @@ public final class CertificatesCommand extends JsonOutputBaseCommand {
             return renew(sidecar(), renew);
         }
         JsonNode response = sidecar().get(PATH);
-        CertificatesJson.Listing all = Json.read(response, CertificatesJson.Listing.class);
+        CertificatesJson.Listing all = ApiJsonMapper.read(response, CertificatesJson.Listing.class);
         return tell(response, isWell(all), terminal -> new CertificatesText(terminal, Instant.now()).print(all));
     }
 
     private int renew(SidecarClient sidecar, String name) throws IOException {
         JsonNode response = sidecar.post(PATH + "/renewals?name=" + SidecarClient.encode(name));
-        CertificatesJson.Renewals begun = Json.read(response, CertificatesJson.Renewals.class);
+        CertificatesJson.Renewals begun = ApiJsonMapper.read(response, CertificatesJson.Renewals.class);
         return tell(response, true, terminal -> {
             begun.renewing()
                     .forEach(names -> terminal.say("requesting a new certificate for " + String.join(", ", names)));

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "dns",
         description = "Shows this node's public DNS records.",
-        subcommands = {DnsPlanCommand.class, DnsWithdrawCommand.class})
+        subcommands = {DnsChangePreviewCommand.class, DnsWithdrawCommand.class})
 public final class DnsCommand extends BaseCommand {
     @Override
     public Integer call() {

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.cli.inspect;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
-import org.bolabaden.outrider.cli.client.Json;
+import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.text.DrainText;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
@@ -14,7 +14,7 @@ public final class DrainsCommand extends JsonOutputBaseCommand {
     @Override
     public Integer call() throws Exception {
         JsonNode response = sidecar().get("/api/v1/drains");
-        List<DrainsJson.Drain> drains = Json.list(response, DrainsJson.Drain.class);
+        List<DrainsJson.Drain> drains = ApiJsonMapper.list(response, DrainsJson.Drain.class);
         return tell(response, true, terminal -> {
             drains.forEach(drain -> {
                 terminal.say(DrainText.sentence(drain));

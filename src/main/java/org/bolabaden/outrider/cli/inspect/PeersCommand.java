@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import org.bolabaden.outrider.cli.client.Json;
+import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.report.api.json.PeerJson;
@@ -16,7 +16,7 @@ public final class PeersCommand extends JsonOutputBaseCommand {
     @Override
     public Integer call() throws Exception {
         JsonNode response = sidecar().get("/api/v1/peers");
-        List<PeerJson.Peer> peers = Json.list(response, PeerJson.Peer.class);
+        List<PeerJson.Peer> peers = ApiJsonMapper.list(response, PeerJson.Peer.class);
         return tell(response, peers.stream().allMatch(PeerJson.Peer::up), terminal -> {
             peers.forEach(peer -> print(terminal, peer));
             if (peers.isEmpty()) {

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.standby.PrimaryStandbyCheckRecognizer;
+import org.bolabaden.outrider.health.standby.DatabaseRoleCheckRecognizer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -60,8 +60,7 @@ public final class ProbeCommand extends JsonOutputBaseCommand {
 
     private static boolean isStandby(Registry registry, Backend backend, Map<Backend, ProbeResult> results) {
         Service service = registry.service(backend.id().service()).orElseThrow();
-        return PrimaryStandbyCheckRecognizer.showsStandby(
-                        service, backend, Objects.requireNonNull(results.get(backend)))
+        return DatabaseRoleCheckRecognizer.showsStandby(service, backend, Objects.requireNonNull(results.get(backend)))
                 && service.backends().stream()
                         .flatMap(other -> Stream.ofNullable(results.get(other)))
                         .anyMatch(ProbeResult::passed);

@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.Tags;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.running.RegistryReloader;
-import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
+import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 
 /**
  * The metrics {@code outrider_registry_info{version}}, {@code outrider_distribution_fetches_total{result}} and, while a
@@ -14,7 +14,7 @@ public final class RegistrySyncMetrics {
     private RegistrySyncMetrics() {}
 
     /** Registers the metrics of distribution. */
-    public static void register(RegistryReloader registry, GitPollingStage distribution, DynamicSeriesMeters meters) {
+    public static void register(RegistryReloader registry, GitPollingStage distribution, DynamicLabelMeters meters) {
         meters.gauges(
                 "outrider.registry.info",
                 "Always 1. The version label is a hash of the running services.yaml,"

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.config.registry;
 
 import java.net.URI;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -31,7 +31,7 @@ public record Backend(
         Weight weight,
         Optional<URI> url,
         UpstreamTls upstreamTls,
-        Check check,
+        HealthCheckDefinition check,
         BackendProtocol wire,
         Optional<ExistingHaproxyServerRef> followed) {
     /** Creates a backend that does not come from HAProxy. */
@@ -43,7 +43,7 @@ public record Backend(
             Weight weight,
             Optional<URI> url,
             UpstreamTls upstreamTls,
-            Check check,
+            HealthCheckDefinition check,
             BackendProtocol wire) {
         this(id, node, address, local, weight, url, upstreamTls, check, wire, Optional.empty());
     }
@@ -57,17 +57,17 @@ public record Backend(
             Weight weight,
             Optional<URI> url,
             UpstreamTls upstreamTls,
-            Check check) {
+            HealthCheckDefinition check) {
         this(id, node, address, local, weight, url, upstreamTls, check, BackendProtocol.PLAIN);
     }
 
     /** Returns this backend with another health check. */
-    public Backend with(Check other) {
+    public Backend with(HealthCheckDefinition other) {
         return new Backend(id, node, address, local, weight, url, upstreamTls, other, wire, followed);
     }
 
     /** Returns a copy of this backend that belongs to the given service and has the given check. */
-    public Backend of(ServiceName service, Check other) {
+    public Backend of(ServiceName service, HealthCheckDefinition other) {
         return new Backend(
                 new BackendId(service, id.endpoint()), node, address, local, weight, url, upstreamTls, other, wire);
     }

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.config.registry;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.MaintenanceWindow;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  */
 public record DiscoveredHostnameSettings(
         BalanceAlgorithm balance,
-        Optional<Check.Http> check,
+        Optional<HealthCheckDefinition.Http> check,
         List<MaintenanceWindow> maintenance,
         List<NodeName> nodes) {
     /** The defaults for a host that has no entry in services.yaml. */

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
@@ -23,9 +23,9 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 public record DiscoveryRules(
         List<String> names,
         List<String> harmless,
-        Check.Schedule schedule,
+        HealthCheckDefinition.Schedule schedule,
         Map<String, DiscoveredHostnameSettings> hosts,
-        Map<String, ReplicaMode> labelled,
+        Map<String, ReplicaTrafficPolicy> labelled,
         HealthCheckLabels checks) {
     /** The default rules: all names are shared, and checked on the default schedule. */
     public static final DiscoveryRules ALL =
@@ -42,9 +42,9 @@ public record DiscoveryRules(
     public DiscoveryRules(
             List<String> names,
             List<String> harmless,
-            Check.Schedule schedule,
+            HealthCheckDefinition.Schedule schedule,
             Map<String, DiscoveredHostnameSettings> hosts,
-            Map<String, ReplicaMode> labelled) {
+            Map<String, ReplicaTrafficPolicy> labelled) {
         this(names, harmless, schedule, hosts, labelled, HealthCheckLabels.NONE);
     }
 
@@ -52,13 +52,13 @@ public record DiscoveryRules(
     public DiscoveryRules(
             List<String> names,
             List<String> harmless,
-            Check.Schedule schedule,
+            HealthCheckDefinition.Schedule schedule,
             Map<String, DiscoveredHostnameSettings> hosts) {
         this(names, harmless, schedule, hosts, Map.of());
     }
 
     /** Creates rules without settings for individual hosts or middlewares. */
-    public DiscoveryRules(List<String> names, Check.Schedule schedule) {
+    public DiscoveryRules(List<String> names, HealthCheckDefinition.Schedule schedule) {
         this(names, List.of(), schedule, Map.of());
     }
 

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.config.registry;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.MaintenanceWindow;
 
 /**
@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.values.MaintenanceWindow;
  */
 public record HaproxyBackendOverride(
         boolean ignored,
-        Optional<Check> check,
+        Optional<HealthCheckDefinition> check,
         Optional<PrimaryDetectionMethod> primary,
         Optional<Boolean> standbys,
         List<MaintenanceWindow> maintenance) {

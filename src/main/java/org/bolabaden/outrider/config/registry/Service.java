@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.MaintenanceWindow;
@@ -51,7 +51,7 @@ public record Service(
         Optional<List<String>> middlewares,
         Optional<DiscoveredRoute> route,
         Site site,
-        ReplicaMode copies,
+        ReplicaTrafficPolicy copies,
         Optional<ElectedActiveReplica> turn,
         boolean namesBalance,
         Optional<Boolean> standbys) {
@@ -98,7 +98,7 @@ public record Service(
                 middlewares,
                 route,
                 site,
-                route.map(DiscoveredRoute::copies).orElse(ReplicaMode.UNSAID),
+                route.map(DiscoveredRoute::copies).orElse(ReplicaTrafficPolicy.UNSAID),
                 Optional.empty(),
                 false,
                 Optional.empty());
@@ -110,7 +110,7 @@ public record Service(
             ServicesYamlSection section,
             OptionalInt port,
             List<Backend> backends,
-            ReplicaMode copies) {
+            ReplicaTrafficPolicy copies) {
         return ofContainers(name, section, port, backends, copies, false);
     }
 
@@ -119,7 +119,7 @@ public record Service(
             ServicesYamlSection section,
             OptionalInt port,
             List<Backend> backends,
-            ReplicaMode copies,
+            ReplicaTrafficPolicy copies,
             boolean publicPort) {
         return new Service(
                 name,
@@ -167,7 +167,7 @@ public record Service(
                 Optional.empty(),
                 Optional.empty(),
                 Site.PLAIN,
-                ReplicaMode.UNSAID,
+                ReplicaTrafficPolicy.UNSAID,
                 Optional.empty(),
                 false,
                 standbys);
@@ -260,7 +260,7 @@ public record Service(
     }
 
     /** Returns this service with another choice among its copies. */
-    public Service with(ReplicaMode word, Optional<ElectedActiveReplica> chosen, List<Backend> inOrder) {
+    public Service with(ReplicaTrafficPolicy word, Optional<ElectedActiveReplica> chosen, List<Backend> inOrder) {
         return new Service(
                 name,
                 section,

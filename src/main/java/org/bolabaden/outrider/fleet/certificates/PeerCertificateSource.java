@@ -12,7 +12,7 @@ public interface PeerCertificateSource {
     /**
      * Fetches a certificate with its key, sealed in transit. It blocks for a few seconds at most.
      *
-     * @return the text that {@code CertificateStage.textForPeer} returned on the peer
+     * @return the text that {@code CertificateSyncStage.textForPeer} returned on the peer
      * @throws IOException with a message for the operator
      */
     String fetch(NodeName peer, String fingerprint) throws IOException, InterruptedException;

@@ -60,7 +60,7 @@ final class ContainerProbeDecider {
         if (name.gone() && !name.isAsked()) {
             return new ContainerProbeDecision.Dead(new FailureReason(FailureReason.Kind.ABSENT));
         }
-        return BackendsByTraefikAddress.advice(
+        return UnreachableTraefikBackendTracker.advice(
                 greetings(name),
                 name.backend().local() ? own.advice(name) : ownersAdvice(name),
                 edges.budgets().ofHost(name.backend().address()),

@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
-import org.bolabaden.outrider.fleet.discovery.connectivity.ProbeTargetBackendFactory;
+import org.bolabaden.outrider.fleet.discovery.connectivity.SyntheticProbeBackendFactory;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
@@ -56,12 +56,14 @@ final class LocalContainerPortStates {
      */
     private static Backend check(Endpoint port, List<DiscoveredBackend> behind) {
         Backend first = behind.getFirst().backend();
-        Check.Schedule usual = first.check().schedule();
+        HealthCheckDefinition.Schedule usual = first.check().schedule();
         boolean closely = behind.stream().anyMatch(DiscoveredBackend::twin)
                 && usual.interval().compareTo(Duration.ofSeconds(1)) >= 0;
         Duration interval = closely ? usual.interval().dividedBy(2) : usual.interval();
-        return ProbeTargetBackendFactory.of(
-                SERVICE, port, new Check.Tcp(new Check.Schedule(interval, usual.timeout())));
+        return SyntheticProbeBackendFactory.of(
+                SERVICE,
+                port,
+                new HealthCheckDefinition.Tcp(new HealthCheckDefinition.Schedule(interval, usual.timeout())));
     }
 
     ConsecutiveProbeFailures streak(Endpoint port) {

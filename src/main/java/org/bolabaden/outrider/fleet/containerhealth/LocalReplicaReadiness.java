@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
-import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
-import org.bolabaden.outrider.fleet.docker.ContainerInTransition.Kind;
+import org.bolabaden.outrider.fleet.docker.StartingOrStoppingContainer;
+import org.bolabaden.outrider.fleet.docker.StartingOrStoppingContainer.Kind;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  */
 record LocalReplicaReadiness(
         Optional<RouteUpstreamContainer> container,
-        List<ContainerInTransition> changes,
+        List<StartingOrStoppingContainer> changes,
         Map<Endpoint, ConsecutiveProbeFailures> ports,
         Instant now) {
 
@@ -59,7 +59,7 @@ record LocalReplicaReadiness(
         return all(Kind.STARTED).anyMatch(start -> start.since().isAfter(moment));
     }
 
-    private boolean isChecked(ContainerInTransition start) {
+    private boolean isChecked(StartingOrStoppingContainer start) {
         return isInTraefik(start)
                 && ports.values().stream()
                         .allMatch(port -> port.last()
@@ -67,16 +67,16 @@ record LocalReplicaReadiness(
                                 .isPresent());
     }
 
-    private boolean isStillUsed(ContainerInTransition end) {
+    private boolean isStillUsed(StartingOrStoppingContainer end) {
         return isYoung(end) && isInTraefik(end);
     }
 
-    private boolean isYoung(ContainerInTransition change) {
+    private boolean isYoung(StartingOrStoppingContainer change) {
         return !change.isOlderThan(TRAEFIK_FOLLOWS, now);
     }
 
     /** A container in the host's network has no address, so any server may be it. */
-    private boolean isInTraefik(ContainerInTransition change) {
+    private boolean isInTraefik(StartingOrStoppingContainer change) {
         return container
                 .filter(own -> change.addresses().isEmpty()
                         || own.kind() != RouteUpstreamContainer.Kind.SERVERS
@@ -94,7 +94,7 @@ record LocalReplicaReadiness(
                 && ports.values().stream().anyMatch(port -> port.failures() > 1);
     }
 
-    private Stream<ContainerInTransition> all(Kind kind) {
+    private Stream<StartingOrStoppingContainer> all(Kind kind) {
         return changes.stream().filter(change -> change.kind() == kind && !change.isOver(now));
     }
 }

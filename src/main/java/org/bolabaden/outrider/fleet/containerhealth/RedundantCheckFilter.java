@@ -24,7 +24,7 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachability;
 import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityListener;
 import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
-import org.bolabaden.outrider.fleet.routing.RoutingStage;
+import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.health.probe.CheckThrottlePolicy;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeListener;
@@ -49,7 +49,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     // latency and flap penalty. Changes are reported without that wait.
     private static final int RESTING_INTERVALS = 5;
 
-    private final RoutingStage discovery;
+    private final RoutingDecisionLoop discovery;
     private final Supplier<ProbeEngine> engine;
     private final HealthTracker health;
     private final ProbeListener judge;
@@ -58,7 +58,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     private final Runnable publisher;
     private final TraefikReachabilityMonitor edges;
     private final TraefikReachabilityListener follower = this::onGreeting;
-    private final BackendsByTraefikAddress byEdge = new BackendsByTraefikAddress();
+    private final UnreachableTraefikBackendTracker byEdge = new UnreachableTraefikBackendTracker();
     private final LocalContainerPortStates own = new LocalContainerPortStates();
     private final Map<BackendId, ContainerFailureDiagnosis> symptoms = new ConcurrentHashMap<>();
     private final LocalRouteHealthPublisher reported = new LocalRouteHealthPublisher(this::publish);
@@ -80,7 +80,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
      * @param publisher is run when the routes that this node reports as healthy have changed
      */
     public RedundantCheckFilter(
-            RoutingStage discovery,
+            RoutingDecisionLoop discovery,
             Supplier<ProbeEngine> engine,
             HealthTracker health,
             ProbeListener judge,
@@ -346,7 +346,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         List<DiscoveredBackend> changed = byEdge.seen(edge, greetings);
         if (greetings.passes()) {
             looks().soon(changed);
-        } else if (BackendsByTraefikAddress.isUnanswered(greetings)) {
+        } else if (UnreachableTraefikBackendTracker.isUnanswered(greetings)) {
             // Only the results that need no request are brought forward, since the edge has too much work already.
             suspect(byEdge.names(edge).stream()
                     .filter(name -> adviser.isWell(name) && adviser.advice(name) instanceof ContainerProbeDecision.Dead)

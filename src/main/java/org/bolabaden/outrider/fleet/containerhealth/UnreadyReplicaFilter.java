@@ -19,7 +19,7 @@ import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
-import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
+import org.bolabaden.outrider.fleet.docker.StartingOrStoppingContainer;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
@@ -66,9 +66,9 @@ final class UnreadyReplicaFilter {
     private static final class OwnRoute {
         final Instant first;
         Instant last;
-        List<ContainerInTransition> changes = List.of();
-        List<ContainerInTransition> passedOver = List.of();
-        List<ContainerInTransition> answered = List.of();
+        List<StartingOrStoppingContainer> changes = List.of();
+        List<StartingOrStoppingContainer> passedOver = List.of();
+        List<StartingOrStoppingContainer> answered = List.of();
 
         OwnRoute(Instant now) {
             first = now;
@@ -84,7 +84,10 @@ final class UnreadyReplicaFilter {
 
     /** Takes the copies of all discovered routes and Docker's changes. Returns the copies to check now. */
     List<DiscoveredBackend> follow(
-            List<DiscoveredBackend> all, Set<ServiceName> inTurns, List<ContainerInTransition> changes, Instant now) {
+            List<DiscoveredBackend> all,
+            Set<ServiceName> inTurns,
+            List<StartingOrStoppingContainer> changes,
+            Instant now) {
         copies.values().stream()
                 .flatMap(List::stream)
                 .filter(copy -> copy.backend().local())
@@ -99,7 +102,8 @@ final class UnreadyReplicaFilter {
         return reviewAll(now);
     }
 
-    private static List<ContainerInTransition> concerning(DiscoveredBackend copy, List<ContainerInTransition> changes) {
+    private static List<StartingOrStoppingContainer> concerning(
+            DiscoveredBackend copy, List<StartingOrStoppingContainer> changes) {
         String host = AdvertisedRoute.hostOf(copy.route());
         String router = copy.route().substring(host.length()).strip();
         String service = copy.container().map(RouteUpstreamContainer::service).orElse("");
@@ -153,7 +157,7 @@ final class UnreadyReplicaFilter {
         if (route.changes.isEmpty() && LocalContainerPortStates.ports(copy).size() < 2) {
             return Optional.empty();
         }
-        List<ContainerInTransition> open = route.changes.stream()
+        List<StartingOrStoppingContainer> open = route.changes.stream()
                 .filter(change -> !route.answered.contains(change))
                 .toList();
         LocalReplicaReadiness own = new LocalReplicaReadiness(copy.container(), open, ports.apply(copy), now);

@@ -20,8 +20,8 @@ import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.PeerTraefikUrlValidator;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.hops.ClientIpForwardingAdvice;
-import org.bolabaden.outrider.fleet.discovery.hops.ForwardingChangeEvents;
-import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChangeEvents;
+import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
 import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
@@ -48,7 +48,7 @@ import org.bolabaden.outrider.support.observe.Event;
 public record ConfigWithDiscoveredServices(
         Configuration files,
         DiscoveredServicesMergeResult.Input known,
-        ForwardingMethodSelector choices,
+        HopProtocolSelector choices,
         DiscoveredServicesMergeResult shared,
         Configuration running,
         List<DiscoveredBackend> copies,
@@ -63,7 +63,7 @@ public record ConfigWithDiscoveredServices(
     public static ConfigWithDiscoveredServices of(
             Configuration files,
             DiscoveredServicesMergeResult.Input known,
-            ForwardingMethodSelector choices,
+            HopProtocolSelector choices,
             DiscoveredServicesMergeResult shared,
             Optional<ConfigWithDiscoveredServices> before,
             Instant now) {
@@ -98,7 +98,7 @@ public record ConfigWithDiscoveredServices(
                 files,
                 new DiscoveredServicesMergeResult.Input(
                         Map.of(), Map.of(), HopProbeSnapshot.NOTHING, "", DeadAndRenamedNodes.ALL_ALIVE),
-                ForwardingMethodSelector.of(files.settings(), files.registry(), Map.of(), HopProbeSnapshot.NOTHING),
+                HopProtocolSelector.of(files.settings(), files.registry(), Map.of(), HopProbeSnapshot.NOTHING),
                 new DiscoveredServicesMergeResult(List.of(), List.of(), List.of(), files.registry()),
                 Optional.empty(),
                 files.at());
@@ -113,7 +113,7 @@ public record ConfigWithDiscoveredServices(
     public Stream<Event> eventsSince(ConfigWithDiscoveredServices before) {
         List<Event> events = new ArrayList<>(RouteEvents.between(before.shared.routes(), shared.routes()));
         AccessControlMismatch.events(before.shared.routes(), shared.routes()).forEach(events::add);
-        ForwardingChangeEvents.between(before.hops(), hops()).forEach(events::add);
+        HopChangeEvents.between(before.hops(), hops()).forEach(events::add);
         events.addAll(RouteEvents.moved(before.shared.refused(), shared.refused()));
         return events.stream();
     }
@@ -129,7 +129,7 @@ public record ConfigWithDiscoveredServices(
      * @param home the routers of this node that are not shared
      */
     public Optional<RequestDestination> taker(List<LocalOnlyRouter> home, String asked) {
-        return new RequestRouterMatcher(this, home, RequestToExplain.of(asked)).taker();
+        return new RequestRouterMatcher(this, home, RouteLookupRequest.of(asked)).taker();
     }
 
     NodeName self() {

@@ -5,13 +5,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
+import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 
 /** Discovery's meters, which have no series while discovery is off. */
 public final class DiscoveryMetrics {
     private DiscoveryMetrics() {}
 
-    public static void register(Supplier<DiscoveryStatus> status, DynamicSeriesMeters meters) {
+    public static void register(Supplier<DiscoveryStatus> status, DynamicLabelMeters meters) {
         meters.gauge(
                 "outrider.discovery.up",
                 "1 while the routes from container labels can be read from this node's Traefik API.",

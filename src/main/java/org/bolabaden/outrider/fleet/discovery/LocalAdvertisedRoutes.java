@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.MissingRouteGracePeriod;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.WildcardHostRoutingGaps;
+import org.bolabaden.outrider.fleet.discovery.advertised.UnsharedOrUnservedWildcardHosts;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.localroutes.NodePublicEntryPoints;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
@@ -154,7 +154,7 @@ public final class LocalAdvertisedRoutes {
             return this;
         }
         RouterAdvertisingRules.Judged judged = last.get().judged();
-        WildcardHostRoutingGaps wanted = asked.isEmpty() ? judged.patterns() : judged.patternsBeside(asked);
+        UnsharedOrUnservedWildcardHosts wanted = asked.isEmpty() ? judged.patterns() : judged.patternsBeside(asked);
         return wanted.equals(offers.get().patterns())
                 ? this
                 : new LocalAdvertisedRoutes(mark, missed, last, offers.map(said -> said.with(wanted)));

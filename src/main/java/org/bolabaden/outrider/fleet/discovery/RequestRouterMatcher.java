@@ -25,7 +25,8 @@ import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
  *
  * @param home this node's routers that are not shared
  */
-record RequestRouterMatcher(ConfigWithDiscoveredServices state, List<LocalOnlyRouter> home, RequestToExplain request) {
+record RequestRouterMatcher(
+        ConfigWithDiscoveredServices state, List<LocalOnlyRouter> home, RouteLookupRequest request) {
     /**
      * Orders routers by priority, the highest first. Among equals, this node's label comes first and a catch-all last.
      */

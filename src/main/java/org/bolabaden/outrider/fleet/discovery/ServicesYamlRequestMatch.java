@@ -11,7 +11,7 @@ import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
 /** The service of services.yaml that claims a request, and whether a label gets the request first. Pure. */
 record ServicesYamlRequestMatch(Service service, String host) {
 
-    static Optional<ServicesYamlRequestMatch> of(Registry files, RequestToExplain request) {
+    static Optional<ServicesYamlRequestMatch> of(Registry files, RouteLookupRequest request) {
         return HostPathRoute.find(files.services().values(), request.host() + request.path())
                 .map(service -> new ServicesYamlRequestMatch(service, request.host()));
     }

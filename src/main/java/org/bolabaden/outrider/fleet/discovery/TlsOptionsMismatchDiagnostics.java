@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
+import org.bolabaden.outrider.fleet.discovery.passthrough.AdvertisedSniRoute;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -51,8 +51,8 @@ record TlsOptionsMismatchDiagnostics(NodeName self, Map<NodeName, NodeRouteAdver
         }
         return offers.values().stream()
                 .flatMap(node -> node.passed().claims().stream())
-                .filter(claim -> claim.kind() == SniClaim.Kind.CLIENT_CERTIFICATE
-                        && claim.standing() != SniClaim.Standing.OWN
+                .filter(claim -> claim.kind() == AdvertisedSniRoute.Kind.CLIENT_CERTIFICATE
+                        && claim.standing() != AdvertisedSniRoute.Standing.OWN
                         && claim.name().port() == SniName.VISITORS)
                 .map(claim -> claim.name().host())
                 .filter(host -> !own.closed().contains(host))

@@ -20,12 +20,12 @@ import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
-import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalOnlyRouterReasons;
 import org.bolabaden.outrider.fleet.discovery.localroutes.LocalPassthroughAdvertisingPolicy;
 import org.bolabaden.outrider.fleet.discovery.localroutes.NodePublicEntryPoints;
 import org.bolabaden.outrider.fleet.discovery.passthrough.ActiveStandbySniRelayPlanner;
-import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
+import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniRouteClassifier;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughPeers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
@@ -47,7 +47,7 @@ public final class TlsPassthroughDiscoveryAdapter {
      *
      * @param resolved the addresses of the nodes that are given by name
      */
-    public static LocalSniClaims own(
+    public static LocalSniRouteClassifier own(
             TraefikPollResult traefik, Configuration files, Map<String, List<InetAddress>> resolved) {
         Registry registry = files.registry();
         NodeSettings settings = files.settings();
@@ -60,12 +60,12 @@ public final class TlsPassthroughDiscoveryAdapter {
                         traefik.edge(), settings.traefik(), traefik.config().entryPoints())
                 .names()
                 .secure();
-        return new LocalSniClaims(traefik.config(), traefik.version(), visitors, policy);
+        return new LocalSniRouteClassifier(traefik.config(), traefik.version(), visitors, policy);
     }
 
     /** Describes the other nodes, as far as passing connections through needs it. */
     public static PassthroughPeers fleet(
-            Configuration files, ForwardingMethodSelector fleet, UnavailablePassthroughReplicas outages) {
+            Configuration files, HopProtocolSelector fleet, UnavailablePassthroughReplicas outages) {
         Set<String> claimed = fleet.offers().values().stream()
                 .flatMap(TlsPassthroughDiscoveryAdapter::claimedHosts)
                 .collect(Collectors.toSet());
@@ -99,7 +99,7 @@ public final class TlsPassthroughDiscoveryAdapter {
     }
 
     /** Relays need a Traefik that shares HAProxy's loopback, and the socket by which sessions are ended. */
-    private static Optional<Integer> relayPort(NodeSettings settings, ForwardingMethodSelector fleet) {
+    private static Optional<Integer> relayPort(NodeSettings settings, HopProtocolSelector fleet) {
         return settings.discovery()
                 .map(DiscoverySettings::hopBind)
                 .filter(bind -> bind.host().startsWith("127.")

@@ -32,8 +32,8 @@ public record ContainerStates(
         Map<String, ContainerState> byRequest,
         List<Asker> askers,
         Set<String> ofOneOffs,
-        List<ContainerInTransition> changes,
-        ContainerLifecycleInfo news) {
+        List<StartingOrStoppingContainer> changes,
+        ContainerUpdatesCrashesAndChecks news) {
 
     /**
      * One container, and what its labels ask for.
@@ -85,14 +85,14 @@ public record ContainerStates(
                 askers.getLast().requests().forEach(request -> states.merge(request, state, deciding));
             }
         }
-        return new ContainerStates(states, askers, ofOneOffs, List.of(), ContainerLifecycleInfo.NONE);
+        return new ContainerStates(states, askers, ofOneOffs, List.of(), ContainerUpdatesCrashesAndChecks.NONE);
     }
 
-    ContainerStates with(List<ContainerInTransition> present) {
+    ContainerStates with(List<StartingOrStoppingContainer> present) {
         return new ContainerStates(byRequest, askers, ofOneOffs, present, news);
     }
 
-    ContainerStates with(ContainerLifecycleInfo present) {
+    ContainerStates with(ContainerUpdatesCrashesAndChecks present) {
         return new ContainerStates(byRequest, askers, ofOneOffs, changes, present);
     }
 

@@ -56,7 +56,7 @@ public final class DockerContainerWatcher implements Stage {
     private Map<String, ContainerState> removed = Map.of();
     private List<Container> running = List.of();
     private ContainerStates states =
-            new ContainerStates(Map.of(), List.of(), Set.of(), List.of(), ContainerLifecycleInfo.NONE);
+            new ContainerStates(Map.of(), List.of(), Set.of(), List.of(), ContainerUpdatesCrashesAndChecks.NONE);
     private Instant listedAt = Instant.EPOCH;
     private int failures;
 
@@ -202,10 +202,11 @@ public final class DockerContainerWatcher implements Stage {
         return nanos == 0 ? Instant.MAX : Instant.EPOCH.plusNanos(nanos);
     }
 
-    private ContainerLifecycleInfo news() {
+    private ContainerUpdatesCrashesAndChecks news() {
         Set<String> entries = new HashSet<>(updates.entries());
         entries.addAll(troubled);
-        return new ContainerLifecycleInfo(entries, removed, vanished, OutriderLabels.checks(running.stream()));
+        return new ContainerUpdatesCrashesAndChecks(
+                entries, removed, vanished, OutriderLabels.checks(running.stream()));
     }
 
     private void take() {

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.HealthCheckLabels;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
 import org.bolabaden.outrider.fleet.docker.Container.Port;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
@@ -34,7 +34,7 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
  *       another one
  *   <li>{@code outrider.tcp.public=2222:22}: the same, at the nodes' public addresses too
  *   <li>{@code outrider.http=shop.example.org}, or with its port behind a colon
- *   <li>{@code outrider.copies=one-at-a-time}: a word of {@link ReplicaMode}, for all that the container serves
+ *   <li>{@code outrider.copies=one-at-a-time}: a word of {@link ReplicaTrafficPolicy}, for all that the container serves
  *   <li>{@code outrider.check=/health}, or {@code off}: see {@link HealthCheckLabels}
  *   <li>{@code outrider.enable=false}: no other node serves anything of it
  * </ul>
@@ -54,7 +54,7 @@ public final class OutriderLabels {
 
     private final List<PublishedPortService> offers = new ArrayList<>();
     private final List<LocalPublishedServices.NotReached> home = new ArrayList<>();
-    private final Map<String, ReplicaMode> routers = new HashMap<>();
+    private final Map<String, ReplicaTrafficPolicy> routers = new HashMap<>();
 
     private OutriderLabels() {}
 
@@ -63,9 +63,9 @@ public final class OutriderLabels {
         for (Container container : containers) {
             boolean shared =
                     !container.label(ENABLE).orElse("true").equalsIgnoreCase("false") && labels.understands(container);
-            ReplicaMode said = shared ? copies(container) : ReplicaMode.THIS_NODE_ONLY;
+            ReplicaTrafficPolicy said = shared ? copies(container) : ReplicaTrafficPolicy.THIS_NODE_ONLY;
             if (said.isSaid()) {
-                routersOf(container).forEach(name -> labels.routers.merge(name, said, ReplicaMode::stricter));
+                routersOf(container).forEach(name -> labels.routers.merge(name, said, ReplicaTrafficPolicy::stricter));
             }
             if (!said.staysAtHome() && !container.isOneOff()) {
                 container.label(TCP).ifPresent(value -> labels.tcp(container, TCP, value));
@@ -88,8 +88,8 @@ public final class OutriderLabels {
         return new HealthCheckLabels(byRouter);
     }
 
-    static ReplicaMode copies(Container container) {
-        return container.label(COPIES).flatMap(ReplicaMode::of).orElse(ReplicaMode.UNSAID);
+    static ReplicaTrafficPolicy copies(Container container) {
+        return container.label(COPIES).flatMap(ReplicaTrafficPolicy::of).orElse(ReplicaTrafficPolicy.UNSAID);
     }
 
     /** Lists each label that is not understood, and returns true if there is none. */
@@ -125,7 +125,7 @@ public final class OutriderLabels {
                 || label.equals(PUBLIC_TCP)
                 || label.equals(HTTP)
                 || (label.equals(CHECK) && HealthCheckLabels.isValid(value))
-                || (label.equals(COPIES) && ReplicaMode.of(value).isPresent())
+                || (label.equals(COPIES) && ReplicaTrafficPolicy.of(value).isPresent())
                 || (label.equals(ENABLE) && value.equalsIgnoreCase("true"));
     }
 

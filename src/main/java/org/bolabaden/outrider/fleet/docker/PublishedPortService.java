@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.fleet.election.ApplicationId;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.support.names.HostName;
@@ -33,7 +33,7 @@ public record PublishedPortService(
         Optional<Instant> gone,
         Optional<String> project,
         Instant since,
-        ReplicaMode copies,
+        ReplicaTrafficPolicy copies,
         boolean publicPort,
         List<String> unknownKeys) {
     private static final int HIGHEST_PORT = 65_535;
@@ -53,7 +53,7 @@ public record PublishedPortService(
             Optional<Instant> gone,
             Optional<String> project,
             Instant since) {
-        this(section, name, port, published, gone, project, since, ReplicaMode.UNSAID, false, List.of());
+        this(section, name, port, published, gone, project, since, ReplicaTrafficPolicy.UNSAID, false, List.of());
     }
 
     /** Creates a container's service that matches any Compose project, and counts as first seen at the epoch. */
@@ -122,7 +122,7 @@ public record PublishedPortService(
                 section, name, port, published, gone, project, when, copies, publicPort, unknownKeys);
     }
 
-    PublishedPortService with(ReplicaMode said) {
+    PublishedPortService with(ReplicaTrafficPolicy said) {
         return new PublishedPortService(
                 section, name, port, published, gone, project, since, said, publicPort, unknownKeys);
     }

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param returned true if this node was off, and has not heard most nodes since
  */
 record ActiveCopyElection(
-        ElectionMembership fleet,
+        ElectionNodeStates fleet,
         ElectionCandidates contenders,
         Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked,
         boolean returned) {

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.election;
 
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
 
 /**
  * What the copies of an application have in common.
@@ -15,7 +15,7 @@ public record ApplicationId(String name, Optional<String> project) {
         return new ApplicationId(name, Optional.empty());
     }
 
-    public static ApplicationId of(Claim claim) {
+    public static ApplicationId of(HostOrPortClaim claim) {
         return new ApplicationId(claim.asker().name(), claim.asker().project());
     }
 

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.fleet.election;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 
 /**
@@ -16,7 +16,11 @@ import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
  * @param ended when it stopped, or its node died
  */
 public record ElectionCandidate(
-        Claim claim, ApplicationCopyId id, Presence presence, Optional<String> container, Optional<Instant> ended) {
+        HostOrPortClaim claim,
+        ApplicationCopyId id,
+        Presence presence,
+        Optional<String> container,
+        Optional<Instant> ended) {
 
     /** Times only choose the first holder of a place, and order the copies that stand by. */
     static final Comparator<ElectionCandidate> OLDEST_FIRST =
@@ -38,7 +42,7 @@ public record ElectionCandidate(
         return claim.place();
     }
 
-    ReplicaMode copies() {
+    ReplicaTrafficPolicy copies() {
         return claim.copies();
     }
 
@@ -61,7 +65,7 @@ public record ElectionCandidate(
 
     /** Returns true if this is an HTTP router with the host of that place and the name of that copy. */
     boolean hasRouter(PortOrHostName at, ApplicationCopyId other) {
-        return claim.source() == Claim.Source.TRAEFIK
+        return claim.source() == HostOrPortClaim.Source.TRAEFIK
                 && at.kind() == PortOrHostName.Kind.ROUTE
                 && claim.host().text().equals(at.host())
                 && isOf(other.application());

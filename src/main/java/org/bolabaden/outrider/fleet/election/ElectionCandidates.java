@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 
@@ -78,8 +78,8 @@ public record ElectionCandidates(
     }
 
     /** Returns the strictest word that the holder has had, or that a running copy has. */
-    ReplicaMode word(RouteHolderRecord holder) {
-        return ReplicaMode.strictest(
+    ReplicaTrafficPolicy word(RouteHolderRecord holder) {
+        return ReplicaTrafficPolicy.strictest(
                         copiesOf(holder).filter(ElectionCandidate::runs).map(ElectionCandidate::copies))
                 .stricter(holder.copies());
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.ElectedActiveReplica;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 
@@ -21,7 +21,7 @@ public record ElectionOutcome(Map<PortOrHostName, Holding> byPlace) {
      * @param order the nodes with a running copy, in the order in which they get the turn
      */
     public record Holding(
-            ReplicaMode copies,
+            ReplicaTrafficPolicy copies,
             String service,
             Map<ApplicationCopyId, Refused> refused,
             Optional<ElectedActiveReplica> turn,

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.election;
 import java.time.Instant;
 import java.util.Comparator;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
 
 /**
  * The stored place of one claim in the line for its host name. Of rivals that guards and priorities do not tell apart, the first holds the
@@ -27,7 +27,7 @@ public record HostClaimPrecedence(Of claim, long term, Instant since, boolean en
     public record Of(NodeName node, String id) {
         static final Comparator<Of> ORDER = Comparator.comparing(Of::node).thenComparing(Of::id);
 
-        public Of(Claim claim) {
+        public Of(HostOrPortClaim claim) {
             this(claim.node(), claim.id());
         }
     }

@@ -12,7 +12,7 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
 
 /**
  * Merges the peers' ranks with the stored ones, and adds what this node may decide.
@@ -27,9 +27,9 @@ import org.bolabaden.outrider.fleet.ownership.Claim;
  * @param longDead the nodes that may return as new machines
  */
 public record HostClaimPrecedenceMerger(
-        ElectionMembership fleet,
-        List<Claim> claims,
-        List<Claim> ownBefore,
+        ElectionNodeStates fleet,
+        List<HostOrPortClaim> claims,
+        List<HostOrPortClaim> ownBefore,
         Set<String> ownStopped,
         Set<NodeName> complete,
         Set<NodeName> longDead) {
@@ -43,21 +43,21 @@ public record HostClaimPrecedenceMerger(
     public List<HostClaimPrecedence> after(
             List<HostClaimPrecedence> stored, Stream<HostClaimPrecedence> recalled, Set<NodeName> longDeadBefore) {
         Map<HostClaimPrecedence.Of, HostClaimPrecedence> all = merged(stored, recalled);
-        Map<HostClaimPrecedence.Of, Claim> present = claims.stream()
+        Map<HostClaimPrecedence.Of, HostOrPortClaim> present = claims.stream()
                 .collect(Collectors.toMap(
                         HostClaimPrecedence.Of::new,
                         claim -> claim,
-                        BinaryOperator.minBy(Comparator.comparing(Claim::since))));
+                        BinaryOperator.minBy(Comparator.comparing(HostOrPortClaim::since))));
         all.replaceAll((id, rank) -> (longDead.contains(id.node()) && !longDeadBefore.contains(id.node()))
                         || (!rank.ended() && !present.containsKey(id) && hasLeft(id))
                 ? rank.end()
                 : rank);
         Map<HostClaimPrecedence.Of, HostClaimPrecedence> known = Map.copyOf(all);
-        for (List<Claim> line : present.values().stream()
-                .collect(Collectors.groupingBy(Claim::host))
+        for (List<HostOrPortClaim> line : present.values().stream()
+                .collect(Collectors.groupingBy(HostOrPortClaim::host))
                 .values()) {
             boolean ordered = needAnOrder(line);
-            for (Claim claim : line) {
+            for (HostOrPortClaim claim : line) {
                 HostClaimPrecedence.Of id = new HostClaimPrecedence.Of(claim);
                 // A passed name leaves the offers while it is stopped, so it needs a rank even without a rival.
                 if (ordered || known.containsKey(id) || (claim.isPassed() && isOwn(id))) {
@@ -76,24 +76,25 @@ public record HostClaimPrecedenceMerger(
     }
 
     /** Returns true if the order of these claims to one host decides who serves. A port has a {@link RouteHolderRecord} instead. */
-    private static boolean needAnOrder(List<Claim> line) {
+    private static boolean needAnOrder(List<HostOrPortClaim> line) {
         if (line.size() == 1 || !line.getFirst().hasHost()) {
             return false;
         }
         Map<NodeName, Set<String>> pools = line.stream()
                 .collect(Collectors.groupingBy(
-                        Claim::node, Collectors.mapping(HostClaimPrecedenceMerger::pool, Collectors.toSet())));
+                        HostOrPortClaim::node,
+                        Collectors.mapping(HostClaimPrecedenceMerger::pool, Collectors.toSet())));
         return pools.size() > 1
                 && (Set.copyOf(pools.values()).size() > 1
                         || pools.values().stream().anyMatch(own -> own.contains("")));
     }
 
     /** Returns a text that is equal for claims that share a host's clients in no order; empty if the claim shares with none. */
-    private static String pool(Claim claim) {
+    private static String pool(HostOrPortClaim claim) {
         if (claim.isPassed() || claim.copies().takesTurns()) {
             return "";
         }
-        return claim.source() == Claim.Source.OUTRIDER ? claim.id() : claim.application() + claim.guard();
+        return claim.source() == HostOrPortClaim.Source.OUTRIDER ? claim.id() : claim.application() + claim.guard();
     }
 
     private Map<HostClaimPrecedence.Of, HostClaimPrecedence> merged(
@@ -123,7 +124,7 @@ public record HostClaimPrecedenceMerger(
     }
 
     private HostClaimPrecedence rank(
-            Claim claim, List<Claim> line, Map<HostClaimPrecedence.Of, HostClaimPrecedence> known) {
+            HostOrPortClaim claim, List<HostOrPortClaim> line, Map<HostClaimPrecedence.Of, HostClaimPrecedence> known) {
         HostClaimPrecedence.Of id = new HostClaimPrecedence.Of(claim);
         HostClaimPrecedence last =
                 known.getOrDefault(id, new HostClaimPrecedence(id, 0, claim.since(), longDead.contains(claim.node())));
@@ -139,7 +140,8 @@ public record HostClaimPrecedenceMerger(
     }
 
     /** Returns the rank at which a claim of this node joins the line. One that was there before any rival has its age. */
-    private Instant joining(Claim claim, List<Claim> line, Map<HostClaimPrecedence.Of, HostClaimPrecedence> known) {
+    private Instant joining(
+            HostOrPortClaim claim, List<HostOrPortClaim> line, Map<HostClaimPrecedence.Of, HostClaimPrecedence> known) {
         if (ownBefore.stream()
                 .anyMatch(old -> old.host().equals(claim.host()) && old.since().equals(claim.since()))) {
             return claim.since();
@@ -154,7 +156,8 @@ public record HostClaimPrecedenceMerger(
                 .orElse(claim.since());
     }
 
-    private static Optional<Instant> held(Claim claim, Map<HostClaimPrecedence.Of, HostClaimPrecedence> known) {
+    private static Optional<Instant> held(
+            HostOrPortClaim claim, Map<HostClaimPrecedence.Of, HostClaimPrecedence> known) {
         return Optional.ofNullable(known.get(new HostClaimPrecedence.Of(claim)))
                 .filter(rank -> !rank.ended())
                 .map(HostClaimPrecedence::since);

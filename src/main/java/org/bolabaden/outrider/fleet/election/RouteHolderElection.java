@@ -10,7 +10,7 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.ElectedActiveReplica;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 
 /**
@@ -21,7 +21,7 @@ import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
  */
 public record RouteHolderElection(
         StoredRouteHolders ledger,
-        ElectionMembership fleet,
+        ElectionNodeStates fleet,
         ElectionCandidates contenders,
         Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked) {
     /** Records of places that nothing asks for outvote a node that returns with older ones. Previews would add to them without end. */
@@ -41,7 +41,7 @@ public record RouteHolderElection(
      */
     public static RouteHolderElection of(
             Before before,
-            ElectionMembership fleet,
+            ElectionNodeStates fleet,
             ElectionCandidates contenders,
             Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked,
             BiPredicate<PortOrHostName, ApplicationCopyId> removedHere) {
@@ -129,7 +129,7 @@ public record RouteHolderElection(
                 .at(holder.place())
                 .filter(one -> !refuses(holder, one))
                 .forEach(one -> refused.remove(one.offerId()));
-        ReplicaMode word = contenders.word(holder);
+        ReplicaTrafficPolicy word = contenders.word(holder);
         Optional<ElectedActiveReplica> turn = turn(holder, word);
         return new ElectionOutcome.Holding(
                 word,
@@ -150,7 +150,7 @@ public record RouteHolderElection(
     }
 
     /** Nodes of an earlier release go by their own checks, so all nodes do while the fleet has one. */
-    private Optional<ElectedActiveReplica> turn(RouteHolderRecord holder, ReplicaMode word) {
+    private Optional<ElectedActiveReplica> turn(RouteHolderRecord holder, ReplicaTrafficPolicy word) {
         if (mayBeReplaced(holder)) {
             return Optional.of(ElectedActiveReplica.none(RouteHolderStatusText.WAITS));
         }

@@ -29,7 +29,7 @@ public record RouteHolderElectionReporter(RouteHolderElection decision) {
 
     private Optional<Cause> stuckTurn(RouteHolderRecord holder, Instant since) {
         ActiveCopyElection turns = decision.turns();
-        ElectionMembership fleet = decision.fleet();
+        ElectionNodeStates fleet = decision.fleet();
         if (!turns.applyTo(holder)
                 || !fleet.hasAskedAll()
                 || (fleet.hearsMajority() && !turns.mayBeOutvoted(holder))

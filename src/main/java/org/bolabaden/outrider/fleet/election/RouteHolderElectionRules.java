@@ -27,7 +27,7 @@ import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
  */
 record RouteHolderElectionRules(
         StoredRouteHolders ledger,
-        ElectionMembership fleet,
+        ElectionNodeStates fleet,
         ElectionCandidates contenders,
         BiPredicate<PortOrHostName, ApplicationCopyId> removedHere,
         Map<PortOrHostName, String> names) {

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
@@ -26,7 +26,7 @@ public record RouteHolderRecord(
         long term,
         long revision,
         ApplicationCopyId id,
-        ReplicaMode copies,
+        ReplicaTrafficPolicy copies,
         Standing standing,
         Set<ApplicationCopyId> refused,
         Names names,
@@ -74,7 +74,7 @@ public record RouteHolderRecord(
     }
 
     static RouteHolderRecord first(
-            PortOrHostName place, long term, ApplicationCopyId id, ReplicaMode copies, Standing standing) {
+            PortOrHostName place, long term, ApplicationCopyId id, ReplicaTrafficPolicy copies, Standing standing) {
         return new RouteHolderRecord(
                 place, term, 0, id, copies, standing, Set.of(), new Names("", ""), new InTurn(id.node(), 0));
     }
@@ -175,7 +175,11 @@ public record RouteHolderRecord(
     }
 
     private RouteHolderRecord revised(
-            ApplicationCopyId who, ReplicaMode word, Standing next, Set<ApplicationCopyId> others, Names name) {
+            ApplicationCopyId who,
+            ReplicaTrafficPolicy word,
+            Standing next,
+            Set<ApplicationCopyId> others,
+            Names name) {
         return equals(new RouteHolderRecord(place, term, revision, who, word, next, others, name, turn))
                 ? this
                 : new RouteHolderRecord(place, term, revision + 1, who, word, next, others, name, turn);

@@ -73,7 +73,7 @@ public record StoredRouteHolders(
     }
 
     /** Returns the ledger with the newest record that any peer has of each place. */
-    public StoredRouteHolders hearing(ElectionMembership fleet) {
+    public StoredRouteHolders hearing(ElectionNodeStates fleet) {
         Stream<RouteHolderRecord> told = fleet.peers().stream()
                 .flatMap(peer -> fleet.report(peer).stream())
                 .flatMap(report -> report.holdersAmong(fleet.addresses()))
@@ -98,7 +98,7 @@ public record StoredRouteHolders(
         return all.collect(Collectors.toMap(RouteHolderRecord::place, one -> one, RouteHolderRecord::merge));
     }
 
-    private Knowledge knowledgeIn(ElectionMembership fleet) {
+    private Knowledge knowledgeIn(ElectionNodeStates fleet) {
         if (knowledge == Knowledge.RETURNED && !fleet.hasCaughtUp()) {
             return knowledge;
         }

@@ -18,6 +18,6 @@ public record ForgottenServiceTombstone(NodeName node, String id, Instant at, bo
     }
 
     String copy() {
-        return GoneService.copyOf(node, id);
+        return MissingService.copyOf(node, id);
     }
 }

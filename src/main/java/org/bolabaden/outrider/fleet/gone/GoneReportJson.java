@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
-/** A {@link GoneServicesReport} as JSON. An invalid entry is left out, and the others hold. */
+/** A {@link MissingServicesReport} as JSON. An invalid entry is left out, and the others hold. */
 @RegisterForReflection(ignoreNested = false)
 public record GoneReportJson(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Missing> missing,
@@ -83,7 +83,7 @@ public record GoneReportJson(
         return time.getEpochSecond() >= 0 && time.getEpochSecond() < LATEST_SECOND;
     }
 
-    public static GoneReportJson of(GoneServicesReport report) {
+    public static GoneReportJson of(MissingServicesReport report) {
         return new GoneReportJson(
                 report.missing().stream().map(Missing::of).toList(),
                 report.forgotten().stream()
@@ -91,8 +91,8 @@ public record GoneReportJson(
                         .toList());
     }
 
-    public GoneServicesReport toReport() {
-        return new GoneServicesReport(
+    public MissingServicesReport toReport() {
+        return new MissingServicesReport(
                 missing.stream().flatMap(Missing::read).limit(MAX).toList(),
                 forgotten.stream().flatMap(Forgotten::read).limit(MAX).toList());
     }

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.gone;
 
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
 
 /**
  * A claim, with what the routing has decided about it.
@@ -10,14 +10,14 @@ import org.bolabaden.outrider.fleet.ownership.Claim;
  * @param refused whether another container has the name
  * @param service the service that it is a backend of; empty if it is of none
  */
-public record RouteClaimOutcome(Claim claim, boolean refused, Optional<ServiceName> service) {
+public record RouteClaimOutcome(HostOrPortClaim claim, boolean refused, Optional<ServiceName> service) {
 
     public StoredRouteClaimKey name() {
         return StoredRouteClaimKey.of(claim);
     }
 
     String copy() {
-        return GoneService.copyOf(claim.node(), claim.id());
+        return MissingService.copyOf(claim.node(), claim.id());
     }
 
     boolean whole() {

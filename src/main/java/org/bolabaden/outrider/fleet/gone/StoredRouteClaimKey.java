@@ -1,16 +1,16 @@
 package org.bolabaden.outrider.fleet.gone;
 
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
-import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
- * The key by which a {@link Claim} is stored and told when its container is gone.
+ * The key by which a {@link HostOrPortClaim} is stored and told when its container is gone.
  *
  * @param host a host name, or the name of a container with {@code outrider.tcp}
  * @param port the port of a passed name or of {@code outrider.tcp}; else 0
- * @param asker the router with its provider, or the {@link Claim#id} of a label of Outrider's
+ * @param asker the router with its provider, or the {@link HostOrPortClaim#id} of a label of Outrider's
  */
 public record StoredRouteClaimKey(Kind kind, String host, int port, String asker) {
 
@@ -21,15 +21,15 @@ public record StoredRouteClaimKey(Kind kind, String host, int port, String asker
         OWN_LABEL
     }
 
-    public static StoredRouteClaimKey of(Claim claim) {
+    public static StoredRouteClaimKey of(HostOrPortClaim claim) {
         String name = claim.asker().name();
         String host = claim.hasHost() ? claim.host().text() : name;
-        return claim.source() == Claim.Source.OUTRIDER
+        return claim.source() == HostOrPortClaim.Source.OUTRIDER
                 ? new StoredRouteClaimKey(Kind.OWN_LABEL, host, claim.port(), claim.id())
                 : new StoredRouteClaimKey(claim.isPassed() ? Kind.PASSED : Kind.ROUTE, host, claim.port(), name);
     }
 
-    /** Returns the {@link Claim#id} of its claim. */
+    /** Returns the {@link HostOrPortClaim#id} of its claim. */
     public String id() {
         return switch (kind) {
             case ROUTE -> host + " " + asker;

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param claims the oldest first
  */
-record DeadNodeClaimTakeover(List<Claim> claims, DeadAndRenamedNodes nodes) {
+record DeadNodeClaimTakeover(List<HostOrPortClaim> claims, DeadAndRenamedNodes nodes) {
     /**
      * Takes the host from each container on a dead node that a living container replaces. If the dead one had a guard,
      * containers that had lost the host to it before the node died stay refused.
@@ -27,13 +27,13 @@ record DeadNodeClaimTakeover(List<Claim> claims, DeadAndRenamedNodes nodes) {
                 .flatMap(dead -> passOn(dead, heir(dead).orElseThrow()));
     }
 
-    boolean isReplaced(Claim claim) {
+    boolean isReplaced(HostOrPortClaim claim) {
         return nodes.isDead(claim.node())
                 && living().noneMatch(claim::isTwinOf)
                 && heir(claim).isPresent();
     }
 
-    private Optional<Claim> heir(Claim dead) {
+    private Optional<HostOrPortClaim> heir(HostOrPortClaim dead) {
         return living().filter(claim -> rescues(claim, dead) || (!dead.isGuarded() && claim.yieldsTo(dead)))
                 .findFirst();
     }
@@ -42,7 +42,7 @@ record DeadNodeClaimTakeover(List<Claim> claims, DeadAndRenamedNodes nodes) {
      * Returns true if the container of {@code claim} started after the node of {@code dead} died, and takes over its
      * requests. A router for the whole host does not replace a guarded path, which it would open to everyone.
      */
-    private boolean rescues(Claim claim, Claim dead) {
+    private boolean rescues(HostOrPortClaim claim, HostOrPortClaim dead) {
         return isAfterDeath(claim, dead)
                 && (claim.competesWith(dead) || (claim.requests().all() && !dead.isGuarded()));
     }
@@ -52,7 +52,7 @@ record DeadNodeClaimTakeover(List<Claim> claims, DeadAndRenamedNodes nodes) {
      * containers that had lost to it are refused too: they are older than the replacement, and would otherwise win the
      * host.
      */
-    private Stream<RejectedHostNameClaim> passOn(Claim dead, Claim heir) {
+    private Stream<RejectedHostNameClaim> passOn(HostOrPortClaim dead, HostOrPortClaim heir) {
         Stream<RejectedHostNameClaim> keptOut = living().filter(claim -> dead.isGuarded() && !isAfterDeath(claim, dead))
                 .filter(claim -> claim.yieldsTo(dead) && !claim.isTwinOf(heir))
                 .map(claim -> RejectedHostNameClaim.contested(claim, heir, nodes));
@@ -63,17 +63,17 @@ record DeadNodeClaimTakeover(List<Claim> claims, DeadAndRenamedNodes nodes) {
      * Returns true if the container of {@code claim} appeared after the node of {@code dead} died. If twins of
      * {@code dead} are on dead nodes too, the last death counts.
      */
-    private boolean isAfterDeath(Claim claim, Claim dead) {
+    private boolean isAfterDeath(HostOrPortClaim claim, HostOrPortClaim dead) {
         return claims.stream()
                 .filter(twin -> twin.isTwinOf(dead) && nodes.isDead(twin.node()))
                 .allMatch(twin -> claim.since().isAfter(death(twin)));
     }
 
-    private Instant death(Claim claim) {
+    private Instant death(HostOrPortClaim claim) {
         return Objects.requireNonNull(nodes.dead().get(claim.node()));
     }
 
-    private Stream<Claim> living() {
+    private Stream<HostOrPortClaim> living() {
         return claims.stream().filter(claim -> claim.runs() && !nodes.isDead(claim.node()));
     }
 }

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * host's name allow. An instance makes one decision.
  */
 final class HostNameConflictResolver {
-    private final List<Claim> left;
+    private final List<HostOrPortClaim> left;
     private final List<NodeName> listed;
     private final DeadAndRenamedNodes nodes;
     private final List<RejectedHostNameClaim> refused = new ArrayList<>();
@@ -24,7 +24,7 @@ final class HostNameConflictResolver {
      * @param claims the containers' claims to the host, the oldest first
      * @param listed the host's {@code nodes} in services.yaml
      */
-    HostNameConflictResolver(List<Claim> claims, List<NodeName> listed, DeadAndRenamedNodes nodes) {
+    HostNameConflictResolver(List<HostOrPortClaim> claims, List<NodeName> listed, DeadAndRenamedNodes nodes) {
         this.left = new ArrayList<>(claims);
         this.listed = listed;
         this.nodes = nodes;
@@ -34,7 +34,7 @@ final class HostNameConflictResolver {
         firstOfItsKind().ifPresent(this::keepOneKind);
         refuse(new DeadNodeClaimTakeover(running(), nodes).refusals());
         refuse(waitingForAGuardedOwner());
-        List<List<Claim>> groups = new ArrayList<>();
+        List<List<HostOrPortClaim>> groups = new ArrayList<>();
         running().forEach(claim -> enter(claim, groups));
         List<NodeName> turns = turns(groups);
         groups.forEach(twins -> twins.sort(Comparator.comparing(claim -> turns.indexOf(claim.node()))));
@@ -45,8 +45,9 @@ final class HostNameConflictResolver {
      * Returns the claims of running containers, or all claims if no container runs. The claim of a container that is
      * gone would otherwise take requests from a running one.
      */
-    private List<Claim> running() {
-        List<Claim> running = left.stream().filter(Claim::runs).toList();
+    private List<HostOrPortClaim> running() {
+        List<HostOrPortClaim> running =
+                left.stream().filter(HostOrPortClaim::runs).toList();
         return running.isEmpty() ? List.copyOf(left) : running;
     }
 
@@ -54,8 +55,8 @@ final class HostNameConflictResolver {
      * Returns the oldest claim that still competes for the host. A stopped container with a guard still competes, so
      * that it does not lose the host during a restart.
      */
-    private Optional<Claim> firstOfItsKind() {
-        List<Claim> running = running();
+    private Optional<HostOrPortClaim> firstOfItsKind() {
+        List<HostOrPortClaim> running = running();
         return left.stream()
                 .filter(claim -> running.contains(claim) || (claim.isGuarded() && !isSucceeded(claim)))
                 .findFirst();
@@ -66,8 +67,8 @@ final class HostNameConflictResolver {
      * never share a host. The kind that had the host first wins, unless all its containers are on dead nodes and have
      * been replaced.
      */
-    private void keepOneKind(Claim first) {
-        List<Claim> kind = running().stream()
+    private void keepOneKind(HostOrPortClaim first) {
+        List<HostOrPortClaim> kind = running().stream()
                 .filter(claim -> claim.source() == first.source())
                 .toList();
         DeadNodeClaimTakeover succession = new DeadNodeClaimTakeover(running(), nodes);
@@ -89,10 +90,10 @@ final class HostNameConflictResolver {
     private Stream<RejectedHostNameClaim> waitingForAGuardedOwner() {
         return left.stream()
                 .filter(gone -> !gone.runs() && gone.isGuarded())
-                .filter(gone -> replacements(gone).allMatch(Claim::isGuarded))
+                .filter(gone -> replacements(gone).allMatch(HostOrPortClaim::isGuarded))
                 .flatMap(gone -> left.stream()
                         .filter(claim -> claim.runs() && !claim.node().equals(gone.node()))
-                        .filter(claim -> Claim.OLDEST_FIRST.compare(claim, gone) > 0)
+                        .filter(claim -> HostOrPortClaim.OLDEST_FIRST.compare(claim, gone) > 0)
                         .filter(claim -> !claim.letsInLike(gone) && losesTo(claim, gone))
                         .filter(claim -> gone.serves(EntryPointScheme.HTTPS) || !claim.serves(EntryPointScheme.HTTPS))
                         .filter(claim -> replacements(gone).noneMatch(claim::isTwinOf))
@@ -100,18 +101,18 @@ final class HostNameConflictResolver {
                                 claim, replacements(gone).findFirst().orElse(gone), nodes)));
     }
 
-    private Stream<Claim> replacements(Claim gone) {
+    private Stream<HostOrPortClaim> replacements(HostOrPortClaim gone) {
         return left.stream().filter(claim -> claim.runs() && replaces(claim, gone));
     }
 
-    private static boolean replaces(Claim claim, Claim gone) {
+    private static boolean replaces(HostOrPortClaim claim, HostOrPortClaim gone) {
         return claim.hasRuleOf(gone)
                 && (claim.isTwinOf(gone)
                         || claim.node().equals(gone.node())
                         || claim.since().isAfter(gone.gone().orElseThrow()));
     }
 
-    private boolean isSucceeded(Claim gone) {
+    private boolean isSucceeded(HostOrPortClaim gone) {
         return left.stream()
                 .filter(claim -> claim.runs() && claim.source() != gone.source())
                 .allMatch(claim -> claim.since().isAfter(gone.gone().orElseThrow()));
@@ -128,8 +129,8 @@ final class HostNameConflictResolver {
      * <p>An older container that serves only plain HTTP takes only that from a younger claim. A node reports its routers
      * with one rule as one claim, though the one for HTTPS may belong to a container that nothing competes with.
      */
-    private void enter(Claim claim, List<List<Claim>> groups) {
-        Optional<Claim> plainHolder = groups.stream()
+    private void enter(HostOrPortClaim claim, List<List<HostOrPortClaim>> groups) {
+        Optional<HostOrPortClaim> plainHolder = groups.stream()
                 .map(List::getFirst)
                 .filter(first -> claim.serves(EntryPointScheme.HTTPS) && !first.serves(EntryPointScheme.HTTPS))
                 .filter(first -> !joins(claim, first) && losesTo(claim, first))
@@ -139,7 +140,7 @@ final class HostNameConflictResolver {
             enter(claim.at(EntryPointScheme.HTTPS), groups);
             return;
         }
-        Optional<List<Claim>> twins =
+        Optional<List<HostOrPortClaim>> twins =
                 groups.stream().filter(group -> joins(claim, group.getFirst())).findFirst();
         if (twins.isPresent()) {
             twins.get().add(claim);
@@ -154,11 +155,11 @@ final class HostNameConflictResolver {
                         () -> groups.add(new ArrayList<>(List.of(claim))));
     }
 
-    private boolean joins(Claim claim, Claim older) {
+    private boolean joins(HostOrPortClaim claim, HostOrPortClaim older) {
         return claim.isTwinOf(older) || (!listed.isEmpty() && claim.hasRuleOf(older) && claim.letsInLike(older));
     }
 
-    private boolean losesTo(Claim claim, Claim older) {
+    private boolean losesTo(HostOrPortClaim claim, HostOrPortClaim older) {
         return claim.hasRuleOf(older)
                 && (listed.isEmpty() ? claim.ranksLike(older) : !claim.isAtOtherSchemeThan(older));
     }
@@ -167,12 +168,12 @@ final class HostNameConflictResolver {
      * Returns the nodes in order of preference: as the host's {@code nodes} lists them, or else the oldest claim first.
      * It is one order for all rules of the host, so that they all lead to the same node.
      */
-    private List<NodeName> turns(List<List<Claim>> groups) {
+    private List<NodeName> turns(List<List<HostOrPortClaim>> groups) {
         return groups.stream()
                 .flatMap(List::stream)
-                .sorted(Comparator.comparing((Claim claim) -> listed.indexOf(nodes.present(claim.node())))
-                        .thenComparing(Claim.OLDEST_FIRST))
-                .map(Claim::node)
+                .sorted(Comparator.comparing((HostOrPortClaim claim) -> listed.indexOf(nodes.present(claim.node())))
+                        .thenComparing(HostOrPortClaim.OLDEST_FIRST))
+                .map(HostOrPortClaim::node)
                 .distinct()
                 .toList();
     }

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
  * @param served the claims that serve, the twins together; within each list in the order in which they take turns
  * @param refused the other claims, except those that are gone from a host which another claim serves
  */
-public record HostNameOwnership(List<List<Claim>> served, List<RejectedHostNameClaim> refused) {
+public record HostNameOwnership(List<List<HostOrPortClaim>> served, List<RejectedHostNameClaim> refused) {
     public HostNameOwnership {
         served = List.copyOf(served);
         refused = List.copyOf(refused);
@@ -28,18 +28,18 @@ public record HostNameOwnership(List<List<Claim>> served, List<RejectedHostNameC
      * Returns the ages that a node's guarded claims inherit. A twin or a replacement of a guarded owner may be younger than a rival
      * that had lost to that owner. It takes an age just above the rival's, so that the name stays guarded when the owner is forgotten.
      */
-    public Map<Claim, Instant> inheritedAges(NodeName node) {
-        Map<Claim, Instant> ages = new HashMap<>();
+    public Map<HostOrPortClaim, Instant> inheritedAges(NodeName node) {
+        Map<HostOrPortClaim, Instant> ages = new HashMap<>();
         for (RejectedHostNameClaim refusal : refused) {
             if (refusal.kind() == RejectedHostNameClaim.Kind.CONTESTED) {
-                refusal.holder().filter(Claim::isGuarded).stream()
+                refusal.holder().filter(HostOrPortClaim::isGuarded).stream()
                         .flatMap(holder -> served.stream()
                                 .flatMap(List::stream)
                                 .filter(holder::hasRuleOf)
                                 .filter(heir -> heir.host().equals(holder.host())))
                         .filter(heir -> heir.node().equals(node) && heir.runs() && heir.isGuarded())
                         .filter(heir -> !heir.letsInLike(refusal.claim())
-                                && Claim.OLDEST_FIRST.compare(heir, refusal.claim()) > 0)
+                                && HostOrPortClaim.OLDEST_FIRST.compare(heir, refusal.claim()) > 0)
                         .forEach(heir -> ages.merge(
                                 heir,
                                 refusal.claim().since().minusMillis(1),
@@ -53,10 +53,11 @@ public record HostNameOwnership(List<List<Claim>> served, List<RejectedHostNameC
     public HostNameOwnership ofTraefik() {
         Set<HostNameOrWildcard> taken = served.stream()
                 .map(List::getFirst)
-                .filter(claim -> claim.source() == Claim.Source.OUTRIDER)
-                .map(Claim::host)
+                .filter(claim -> claim.source() == HostOrPortClaim.Source.OUTRIDER)
+                .map(HostOrPortClaim::host)
                 .collect(Collectors.toSet());
-        Predicate<Claim> counts = claim -> claim.source() == Claim.Source.TRAEFIK && !taken.contains(claim.host());
+        Predicate<HostOrPortClaim> counts =
+                claim -> claim.source() == HostOrPortClaim.Source.TRAEFIK && !taken.contains(claim.host());
         return new HostNameOwnership(
                 served.stream().filter(twins -> counts.test(twins.getFirst())).toList(),
                 refused.stream().filter(refusal -> counts.test(refusal.claim())).toList());

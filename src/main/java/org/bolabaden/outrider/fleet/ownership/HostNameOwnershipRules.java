@@ -31,14 +31,14 @@ public record HostNameOwnershipRules(Registry files, DeadAndRenamedNodes nodes) 
      * Decides the owners of all claimed hosts. The result depends neither on the order of the claims nor on the node
      * that asks.
      */
-    public HostNameOwnership of(Collection<Claim> claims) {
-        List<List<Claim>> served = new ArrayList<>();
+    public HostNameOwnership of(Collection<HostOrPortClaim> claims) {
+        List<List<HostOrPortClaim>> served = new ArrayList<>();
         List<RejectedHostNameClaim> refused = new ArrayList<>();
         claims.stream()
-                .sorted(Claim.OLDEST_FIRST)
-                .collect(Collectors.groupingBy(Claim::host, TreeMap::new, Collectors.toList()))
+                .sorted(HostOrPortClaim.OLDEST_FIRST)
+                .collect(Collectors.groupingBy(HostOrPortClaim::host, TreeMap::new, Collectors.toList()))
                 .forEach((host, all) -> {
-                    List<Claim> allowed = new ArrayList<>();
+                    List<HostOrPortClaim> allowed = new ArrayList<>();
                     all.forEach(claim -> forbidden(claim).ifPresentOrElse(refused::add, () -> allowed.add(claim)));
                     HostNameOwnership ofHost =
                             new HostNameConflictResolver(allowed, listed(host.text()), nodes).decide();
@@ -61,11 +61,11 @@ public record HostNameOwnershipRules(Registry files, DeadAndRenamedNodes nodes) 
      * if nothing does.
      */
     public Optional<String> whyNot(String host, NodeName node) {
-        return forbidden(Claim.published(host, node, Instant.EPOCH, Optional.empty()))
+        return forbidden(HostOrPortClaim.published(host, node, Instant.EPOCH, Optional.empty()))
                 .map(RejectedHostNameClaim::reason);
     }
 
-    private Optional<RejectedHostNameClaim> forbidden(Claim claim) {
+    private Optional<RejectedHostNameClaim> forbidden(HostOrPortClaim claim) {
         String host = claim.host().text();
         if (!isLeftToLabels(host)) {
             return Optional.of(RejectedHostNameClaim.of(

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param holder the claim that gets them instead; empty: services.yaml or the host's name decides
  * @param reason the cause and the remedy, for the user
  */
-public record RejectedHostNameClaim(Claim claim, Kind kind, Optional<Claim> holder, String reason) {
+public record RejectedHostNameClaim(HostOrPortClaim claim, Kind kind, Optional<HostOrPortClaim> holder, String reason) {
     /** The rule by which a claim is refused. */
     public enum Kind {
         /** services.yaml gives the host backends, or leaves it to each node. */
@@ -29,12 +29,12 @@ public record RejectedHostNameClaim(Claim claim, Kind kind, Optional<Claim> hold
         SECOND_COPY
     }
 
-    public static RejectedHostNameClaim of(Claim claim, Kind kind, String reason) {
+    public static RejectedHostNameClaim of(HostOrPortClaim claim, Kind kind, String reason) {
         return new RejectedHostNameClaim(claim, kind, Optional.empty(), reason);
     }
 
     /** Refuses a container without a guard the host that another node has for a guarded passed name. */
-    public static RejectedHostNameClaim guarded(Claim claim, NodeName holder) {
+    public static RejectedHostNameClaim guarded(HostOrPortClaim claim, NodeName holder) {
         return of(
                 claim,
                 Kind.GUARDED,
@@ -43,7 +43,7 @@ public record RejectedHostNameClaim(Claim claim, Kind kind, Optional<Claim> hold
                         + " another host name, or assign it to a node in services.yaml: " + owner(claim));
     }
 
-    static RejectedHostNameClaim replaced(Claim dead, Claim heir) {
+    static RejectedHostNameClaim replaced(HostOrPortClaim dead, HostOrPortClaim heir) {
         return new RejectedHostNameClaim(
                 dead,
                 Kind.REPLACED,
@@ -51,7 +51,7 @@ public record RejectedHostNameClaim(Claim claim, Kind kind, Optional<Claim> hold
                 dead.node() + " is dead, so " + heir.description() + " serves " + dead.host());
     }
 
-    static RejectedHostNameClaim contested(Claim claim, Claim holder, DeadAndRenamedNodes nodes) {
+    static RejectedHostNameClaim contested(HostOrPortClaim claim, HostOrPortClaim holder, DeadAndRenamedNodes nodes) {
         if (claim.hasRuleOf(holder)
                 && claim.application().equals(holder.application())
                 && !claim.letsInLike(holder)
@@ -73,9 +73,9 @@ public record RejectedHostNameClaim(Claim claim, Kind kind, Optional<Claim> hold
                         + ", which keeps the name" + remedy);
     }
 
-    private static String unlikeAccess(Claim claim, Claim holder) {
-        Claim open = claim.isGuarded() ? holder : claim;
-        Claim guarded = claim.isGuarded() ? claim : holder;
+    private static String unlikeAccess(HostOrPortClaim claim, HostOrPortClaim holder) {
+        HostOrPortClaim open = claim.isGuarded() ? holder : claim;
+        HostOrPortClaim guarded = claim.isGuarded() ? claim : holder;
         return open.isGuarded()
                 ? "the copies of " + claim.host() + " on " + claim.description() + " and on " + holder.description()
                         + " differ in their access control: give both the same middleware labels, and run 'docker compose up -d'"
@@ -85,7 +85,7 @@ public record RejectedHostNameClaim(Claim claim, Kind kind, Optional<Claim> hold
     }
 
     /** Refuses the part of a claim that is about plain HTTP. */
-    static RejectedHostNameClaim contestedForPlainHttp(Claim claim, Claim holder) {
+    static RejectedHostNameClaim contestedForPlainHttp(HostOrPortClaim claim, HostOrPortClaim holder) {
         return new RejectedHostNameClaim(
                 claim.at(EntryPointScheme.HTTP),
                 Kind.CONTESTED,
@@ -99,7 +99,7 @@ public record RejectedHostNameClaim(Claim claim, Kind kind, Optional<Claim> hold
     }
 
     /** Returns the line that the user can add to services.yaml to give the host to this container's node. */
-    static String owner(Claim claim) {
+    static String owner(HostOrPortClaim claim) {
         return "http: {" + claim.host().yamlKey() + ": {nodes: [" + claim.node() + "]}}";
     }
 }

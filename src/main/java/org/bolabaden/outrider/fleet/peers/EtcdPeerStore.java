@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdPeerStore extends PeerStoreClient {
     private final PeerStateStoreSettings.Etcd settings;
     private final NodeName self;
-    private final Etcd etcd;
+    private final EtcdClient etcd;
     private final Set<NodeName> present = new HashSet<>();
     private Set<NodeName> peers = Set.of();
     private @Nullable String published;
@@ -37,7 +37,7 @@ public final class EtcdPeerStore extends PeerStoreClient {
         super(vertx, interval, listener);
         this.settings = settings;
         this.self = self;
-        this.etcd = new Etcd(vertx, settings);
+        this.etcd = new EtcdClient(vertx, settings);
         post(this::now);
     }
 
@@ -137,7 +137,7 @@ public final class EtcdPeerStore extends PeerStoreClient {
         return peer(pair)
                 .map(peer -> {
                     present.add(peer);
-                    return understood(peer, Etcd.text(pair.path("value")))
+                    return understood(peer, EtcdClient.text(pair.path("value")))
                             .<Map<NodeName, StoredPeerState>>map(view -> Map.of(peer, new StoredPeerState.News(view)))
                             .orElse(Map.of());
                 })
@@ -146,7 +146,7 @@ public final class EtcdPeerStore extends PeerStoreClient {
 
     /** Returns the peer that a key belongs to; empty if it is not the key of a followed peer. */
     private Optional<NodeName> peer(JsonNode pair) {
-        String key = Etcd.text(pair.path("key"));
+        String key = EtcdClient.text(pair.path("key"));
         String prefix = settings.prefix() + "nodes/";
         return key.startsWith(prefix) ? node(key.substring(prefix.length())).filter(peers::contains) : Optional.empty();
     }

@@ -14,8 +14,8 @@ import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.election.RouteHolderElectionReport;
-import org.bolabaden.outrider.fleet.gone.GoneServicesReport;
-import org.bolabaden.outrider.fleet.routing.ServiceContainers;
+import org.bolabaden.outrider.fleet.gone.MissingServicesReport;
+import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.LocalDrains;
@@ -73,12 +73,12 @@ public record NodeReport(
         Optional<RegistryVersion> edition,
         HostOwnershipTimestampReport ages,
         List<SiteRequestPathFault> faults,
-        GoneServicesReport gone,
+        MissingServicesReport gone,
         List<String> addresses,
         Set<String> interfaces,
         Optional<RouteHolderElectionReport> holders,
         List<AlertDeliveryReport> receivers,
-        ServiceContainers runs,
+        ContainerNamesByService runs,
         Set<String> ejected) {
     public NodeReport {
         containers = List.copyOf(containers);
@@ -121,12 +121,12 @@ public record NodeReport(
                 Optional.empty(),
                 HostOwnershipTimestampReport.NONE,
                 List.of(),
-                GoneServicesReport.NONE,
+                MissingServicesReport.NONE,
                 List.of(),
                 Set.of(),
                 Optional.empty(),
                 List.of(),
-                ServiceContainers.NONE,
+                ContainerNamesByService.NONE,
                 Set.of());
     }
 
@@ -160,7 +160,7 @@ public record NodeReport(
     }
 
     /** Returns a copy with these containers behind the node's copies. */
-    public NodeReport running(ServiceContainers own) {
+    public NodeReport running(ContainerNamesByService own) {
         return NodeReportBuilder.of(this, copy -> copy.runs = own);
     }
 
@@ -180,7 +180,7 @@ public record NodeReport(
     }
 
     /** Returns a copy with these gone names. */
-    public NodeReport missing(GoneServicesReport names) {
+    public NodeReport missing(MissingServicesReport names) {
         return NodeReportBuilder.of(this, copy -> copy.gone = names);
     }
 

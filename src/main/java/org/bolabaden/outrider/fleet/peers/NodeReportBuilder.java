@@ -12,8 +12,8 @@ import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.election.RouteHolderElectionReport;
-import org.bolabaden.outrider.fleet.gone.GoneServicesReport;
-import org.bolabaden.outrider.fleet.routing.ServiceContainers;
+import org.bolabaden.outrider.fleet.gone.MissingServicesReport;
+import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.LocalDrains;
@@ -36,11 +36,11 @@ final class NodeReportBuilder {
     Optional<RegistryVersion> edition;
     HostOwnershipTimestampReport ages;
     List<SiteRequestPathFault> faults;
-    GoneServicesReport gone;
+    MissingServicesReport gone;
     List<String> addresses;
     Set<String> interfaces;
     Optional<RouteHolderElectionReport> holders;
-    ServiceContainers runs;
+    ContainerNamesByService runs;
     Set<String> ejected;
     List<AlertDeliveryReport> receivers;
 

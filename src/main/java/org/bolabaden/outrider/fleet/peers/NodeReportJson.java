@@ -19,7 +19,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.ObservedFleetMembership;
+import org.bolabaden.outrider.config.registry.KnownNodeAddressesAndLiveness;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -28,8 +28,8 @@ import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisementJ
 import org.bolabaden.outrider.fleet.docker.ContainerNameAndImage;
 import org.bolabaden.outrider.fleet.docker.services.PublishedServicesJson;
 import org.bolabaden.outrider.fleet.gone.GoneReportJson;
-import org.bolabaden.outrider.fleet.gone.GoneServicesReport;
-import org.bolabaden.outrider.fleet.routing.ServiceContainers;
+import org.bolabaden.outrider.fleet.gone.MissingServicesReport;
+import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReportJson;
 import org.bolabaden.outrider.fleet.routing.reports.RouteHolderElectionReportJson;
 import org.bolabaden.outrider.health.drain.Drain;
@@ -140,7 +140,7 @@ public record NodeReportJson(
     }
 
     record Runs(String service, String container, Optional<String> image) implements SkipIfInvalidRecord {
-        static List<Runs> of(ServiceContainers own) {
+        static List<Runs> of(ContainerNamesByService own) {
             return new TreeMap<>(own.byService())
                     .entrySet().stream()
                             .flatMap(service -> service.getValue().stream()
@@ -149,8 +149,8 @@ public record NodeReportJson(
                             .toList();
         }
 
-        static ServiceContainers toContainers(List<Runs> all) {
-            return new ServiceContainers(all.stream()
+        static ContainerNamesByService toContainers(List<Runs> all) {
+            return new ContainerNamesByService(all.stream()
                     .limit(MAX_CONTAINERS)
                     .collect(Collectors.groupingBy(
                             Runs::service,
@@ -202,7 +202,7 @@ public record NodeReportJson(
                 view.faults().stream().limit(MAX_FAULTS).map(FaultJson::of).toList(),
                 view.edition().map(RegistryVersion::toString),
                 view.certificates().map(held -> tree(held, NodeCertificateInventoryJson::write)),
-                view.gone().equals(GoneServicesReport.NONE)
+                view.gone().equals(MissingServicesReport.NONE)
                         ? Optional.empty()
                         : Optional.of(GoneReportJson.of(view.gone())),
                 view.addresses().stream().limit(MAX_ADDRESSES).toList(),
@@ -289,7 +289,7 @@ public record NodeReportJson(
                         .limit(MAX_FAULTS)
                         .flatMap(one -> one.toFault().stream())
                         .toList(),
-                gone.map(GoneReportJson::toReport).orElse(GoneServicesReport.NONE),
+                gone.map(GoneReportJson::toReport).orElse(MissingServicesReport.NONE),
                 addresses.stream()
                         .limit(MAX_ADDRESSES)
                         .filter(HostName::isAddress)
@@ -297,7 +297,7 @@ public record NodeReportJson(
                 interfaces.stream()
                         .limit(MAX_INTERFACES)
                         .filter(HostName::isAddress)
-                        .map(ObservedFleetMembership::plain)
+                        .map(KnownNodeAddressesAndLiveness::plain)
                         .collect(Collectors.toSet()),
                 holders.map(RouteHolderElectionReportJson::toReport),
                 receivers.stream().map(AlertDeliveryReportJson::toReport).toList(),

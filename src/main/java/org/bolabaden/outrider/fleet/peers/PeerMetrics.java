@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
+import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 
 /**
  * Exports the state of the peers to Prometheus: {@code outrider_peer_up{peer}}, and for peers that answer
@@ -27,7 +27,7 @@ record PeerMetrics(
         Supplier<PeerDisagreements> discord,
         BooleanSupplier storeReached,
         LongSupplier observed) {
-    void register(DynamicSeriesMeters meters) {
+    void register(DynamicLabelMeters meters) {
         meters.gauges(
                 "outrider.peer.up",
                 "1 while the sidecar of that node answers.",

@@ -122,7 +122,7 @@ final class PeerPoller implements AutoCloseable {
             } else {
                 listener.checkNotices()
                         .takeFor(peer)
-                        .ifPresent(checks -> headers.put(PeerProbeCountExchange.HEADER, checks));
+                        .ifPresent(checks -> headers.put(ProbeRequestCountExchange.HEADER, checks));
             }
             if (patience.isPositive()) {
                 headers.put(PeerReportCollector.WAIT, Long.toString(patience.toMillis()));

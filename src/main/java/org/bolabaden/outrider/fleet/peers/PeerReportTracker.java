@@ -34,7 +34,7 @@ import org.bolabaden.outrider.support.files.BackgroundWriter;
 import org.bolabaden.outrider.support.files.FailedWriteRetrier;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
+import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.ObservableValue;
@@ -58,7 +58,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     private final EventSink events;
     private final InstantSource clock;
     private final PeerToken token = new PeerToken();
-    private final PeerProbeCountExchange checkNotices = new PeerProbeCountExchange();
+    private final ProbeRequestCountExchange checkNotices = new ProbeRequestCountExchange();
     private final PeerReportCollector exchange;
     private final PeerStoreSync store;
     private final PeerReportsFile file;
@@ -69,7 +69,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     private volatile PeerDisagreements differences = PeerDisagreements.NONE;
     private final BackgroundWriter disk = new BackgroundWriter("peers-file");
     private final BackgroundWriter rosterDisk = new BackgroundWriter("members-file");
-    private final Membership membership;
+    private final FleetMembershipManager membership;
     private final AtomicLong looks = new AtomicLong();
     private volatile Optional<NodeSettings> settings = Optional.empty();
     // The looks in a row at which this node was removed and had no router to another node. Traefik needs a moment to
@@ -126,10 +126,10 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
         this.stateWriter = new FailureReportingStateWriter(
                 events, "after a restart, the drains of unreachable peers would not be known");
         this.remembered = read();
-        this.membership = new Membership(
+        this.membership = new FleetMembershipManager(
                 first,
                 stateDirectory,
-                new Membership.Inputs(
+                new FleetMembershipManager.Inputs(
                         this::fleet,
                         () -> LocalInterfaceAddresses.read().reachable(),
                         rosterDisk::submit,
@@ -190,7 +190,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     }
 
     /** Returns who is in the fleet. */
-    public Membership membership() {
+    public FleetMembershipManager membership() {
         return membership;
     }
 
@@ -237,7 +237,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     }
 
     /** Returns the notices by which the nodes tell each other of their checks. */
-    public PeerProbeCountExchange checkNotices() {
+    public ProbeRequestCountExchange checkNotices() {
         return checkNotices;
     }
 
@@ -357,7 +357,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     }
 
     /** Registers the meters of the peers and of their store. */
-    public void register(DynamicSeriesMeters meters, Supplier<String> registry, HealthCheckDeduplicator observers) {
+    public void register(DynamicLabelMeters meters, Supplier<String> registry, HealthCheckDeduplicator observers) {
         new PeerMetrics(this::fleet, registry, () -> differences, store::isTrusted, observers::observed)
                 .register(meters);
     }

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.election.PeerElectionReports;
 import org.bolabaden.outrider.fleet.election.RouteHolderElectionReport;
-import org.bolabaden.outrider.fleet.gone.GoneServicesReport;
+import org.bolabaden.outrider.fleet.gone.MissingServicesReport;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.health.drain.Drain;
@@ -248,7 +248,7 @@ public final class Peers implements PeerDrainSupplier {
     public LatestPeerReports facts() {
         Map<NodeName, HostOwnershipTimestampReport> ages = new LinkedHashMap<>();
         members.forEach((node, member) -> member.heardView().ifPresent(view -> ages.put(node, view.ages())));
-        Map<NodeName, GoneServicesReport> gone = new LinkedHashMap<>();
+        Map<NodeName, MissingServicesReport> gone = new LinkedHashMap<>();
         members.forEach((node, member) -> member.heardView().ifPresent(view -> gone.put(node, view.gone())));
         return new LatestPeerReports(
                         offers(),

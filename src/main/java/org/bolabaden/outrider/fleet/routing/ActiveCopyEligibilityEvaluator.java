@@ -15,7 +15,7 @@ import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.plan.ActiveMaintenance;
+import org.bolabaden.outrider.plan.MaintenanceWindowLookup;
 
 /** Tells the routing what this node's checks, drains and windows say of the copies that take turns. Pure. */
 public final class ActiveCopyEligibilityEvaluator {
@@ -34,7 +34,7 @@ public final class ActiveCopyEligibilityEvaluator {
                 .forEach(service -> {
                     for (Backend backend : service.backends()) {
                         boolean drained = drains.covering(service, backend).isPresent()
-                                || ActiveMaintenance.draining(registry, backend, service.maintenance(), now)
+                                || MaintenanceWindowLookup.draining(registry, backend, service.maintenance(), now)
                                         .isPresent();
                         verdicts.apply(backend.id())
                                 .flatMap(verdict -> state(verdict.status(), drained))

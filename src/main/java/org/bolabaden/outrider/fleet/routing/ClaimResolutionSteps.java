@@ -12,9 +12,9 @@ import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.LocalAdvertisedRoutes;
 import org.bolabaden.outrider.fleet.discovery.TlsPassthroughDiscoveryAdapter;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeRenameOrReaddressTracker;
-import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
+import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniRouteClassifier;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
@@ -22,9 +22,9 @@ import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeRe
 import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoutes;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.fleet.election.ElectionOutcome;
-import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
-import org.bolabaden.outrider.fleet.gone.GoneServices;
-import org.bolabaden.outrider.fleet.gone.GoneServicesEvaluation;
+import org.bolabaden.outrider.fleet.gone.FleetMissingServiceNotices;
+import org.bolabaden.outrider.fleet.gone.MissingServiceOutageDetector;
+import org.bolabaden.outrider.fleet.gone.MissingServices;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
@@ -36,7 +36,7 @@ import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 
-/** The steps of {@link FleetRouting} that let the claims compete, and make services of the winners. Pure. */
+/** The steps of {@link FleetRoutingCalculator} that let the claims compete, and make services of the winners. Pure. */
 record ClaimResolutionSteps(
         FleetRoutingInput facts,
         PreviousRoutingState memory,
@@ -47,10 +47,10 @@ record ClaimResolutionSteps(
     private record Passed(List<PassthroughService> services) {}
 
     HostNameOwners owners(
-            ForwardingMethodSelector choices,
+            HopProtocolSelector choices,
             FleetRouteClaims claims,
             DeadAndRenamedNodes nodes,
-            FleetGoneServiceNotices ledger,
+            FleetMissingServiceNotices ledger,
             ElectionOutcome holdings) {
         long forgotten = claims.forgotten(facts.now());
         return steps.of(
@@ -64,7 +64,7 @@ record ClaimResolutionSteps(
             FleetAdvertisedRoutes offers,
             HostNameOwners owners,
             ElectionOutcome holdings,
-            FleetGoneServiceNotices ledger) {
+            FleetMissingServiceNotices ledger) {
         SavedContainersFile known = SavedContainersFile.binding(
                 offers.containers(), memory.ports, facts.own().freePorts());
         return steps.of(
@@ -77,7 +77,7 @@ record ClaimResolutionSteps(
     ConfigWithDiscoveredServices state(
             ServicesFromOutriderLabels labelled,
             NodeRenameOrReaddressTracker moves,
-            ForwardingMethodSelector choices,
+            HopProtocolSelector choices,
             HostNameOwners owners,
             LocalAdvertisedRoutes own,
             ElectedActiveBackendApplier turns) {
@@ -96,11 +96,11 @@ record ClaimResolutionSteps(
     }
 
     PassthroughRouting passed(
-            Optional<LocalSniClaims> ownNames,
+            Optional<LocalSniRouteClassifier> ownNames,
             FleetAdvertisedRoutes offers,
             HostNameOwners owners,
             ServicesFromOutriderLabels labelled,
-            ForwardingMethodSelector choices,
+            HopProtocolSelector choices,
             ElectionOutcome holdings) {
         Set<DrainTarget> drained =
                 facts.drains().all().stream().map(Drain::target).collect(Collectors.toSet());
@@ -123,7 +123,7 @@ record ClaimResolutionSteps(
                     // services.yaml.
                     boolean taken = ranked.claims().stream()
                             .anyMatch(claim -> labelled.hasService(claim.name().host()));
-                    Optional<LocalSniClaims> names = taken
+                    Optional<LocalSniRouteClassifier> names = taken
                             ? facts.own()
                                     .traefik()
                                     .map(reading -> TlsPassthroughDiscoveryAdapter.own(
@@ -145,16 +145,16 @@ record ClaimResolutionSteps(
         return steps.of(Passed.class, List.of(passed, state), named).services();
     }
 
-    GoneServicesEvaluation gone(
+    MissingServiceOutageDetector gone(
             FleetRouteClaims claims,
             ConfigWithDiscoveredServices state,
             HostNameOwners owners,
             ServicesFromOutriderLabels labelled,
             List<PassthroughService> passed,
-            FleetGoneServiceNotices ledger,
+            FleetMissingServiceNotices ledger,
             ElectionOutcome holdings) {
         Set<NodeName> unanswered = facts.peers().unanswered();
-        GoneServices before = memory.gone.names().orElse(GoneServices.NONE);
+        MissingServices before = memory.gone.names().orElse(MissingServices.NONE);
         List<Object> inputs = List.of(
                 claims,
                 state,
@@ -168,9 +168,9 @@ record ClaimResolutionSteps(
                 before,
                 memory.gone.expired(facts.now()));
         return steps.of(
-                GoneServicesEvaluation.class,
+                MissingServiceOutageDetector.class,
                 inputs,
-                () -> GoneServicesEvaluation.of(
+                () -> MissingServiceOutageDetector.of(
                         new RouteClaimOutcomes(state, owners, labelled, passed, holdings)
                                 .input(claims, files.registry(), facts.drains(), unanswered),
                         ledger,

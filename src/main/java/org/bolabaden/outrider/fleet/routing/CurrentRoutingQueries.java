@@ -26,7 +26,7 @@ public final class CurrentRoutingQueries {
     private final Supplier<RoutingDecision> routing;
     private final FleetRoutingInputSources sources;
     private final MemoizedResult<DiscoveryStatus> status = new MemoizedResult<>();
-    private final MemoizedResult<ServiceContainers> serviceContainers = new MemoizedResult<>();
+    private final MemoizedResult<ContainerNamesByService> serviceContainers = new MemoizedResult<>();
 
     CurrentRoutingQueries(Supplier<RoutingDecision> routing, FleetRoutingInputSources sources) {
         this.routing = routing;
@@ -63,7 +63,7 @@ public final class CurrentRoutingQueries {
         return routing.get()
                 .discovered()
                 .map(DiscoveryRoutingResult::facts)
-                .filter(facts -> facts.recovering() && StateLossRecovery.lacksContainers(facts))
+                .filter(facts -> facts.recovering() && StateDirectoryLossRecovery.lacksContainers(facts))
                 .isPresent();
     }
 
@@ -112,15 +112,16 @@ public final class CurrentRoutingQueries {
     }
 
     /** Returns which containers stand behind this node's copies; none if Docker is not read. */
-    public ServiceContainers serviceContainers() {
+    public ContainerNamesByService serviceContainers() {
         return routing.get()
                 .discovered()
                 .flatMap(now -> now.facts()
                         .own()
                         .docker()
                         .map(docker -> serviceContainers.of(
-                                List.of(now.ownCopies(), docker), () -> ServiceContainers.of(now.ownCopies(), docker))))
-                .orElse(ServiceContainers.NONE);
+                                List.of(now.ownCopies(), docker),
+                                () -> ContainerNamesByService.of(now.ownCopies(), docker))))
+                .orElse(ContainerNamesByService.NONE);
     }
 
     /** Returns the node that relays this node's requests for the given one, or empty if they go there directly. */

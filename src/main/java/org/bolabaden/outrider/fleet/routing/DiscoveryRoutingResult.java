@@ -21,7 +21,7 @@ import org.bolabaden.outrider.fleet.discovery.hops.NodeRenameOrReaddressDiagnost
 import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
-import org.bolabaden.outrider.fleet.discovery.services.ImplicitReplicaPoolNotices;
+import org.bolabaden.outrider.fleet.discovery.services.UndeclaredReplicaPoolNotices;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
@@ -42,7 +42,7 @@ public final class DiscoveryRoutingResult {
     private final FleetRoutingInput facts;
     private final ConfigWithDiscoveredServices state;
     private final ServicesFromOutriderLabels labelled;
-    private final ImplicitReplicaPoolNotices.Present served;
+    private final UndeclaredReplicaPoolNotices.Present served;
     private final PassthroughRouting passed;
     private final AcmeChallengeRelayStatus challenges;
     private final List<RouteClaimOutcome> ownCopies;
@@ -53,7 +53,7 @@ public final class DiscoveryRoutingResult {
             FleetRoutingInput facts,
             ConfigWithDiscoveredServices state,
             ServicesFromOutriderLabels labelled,
-            ImplicitReplicaPoolNotices.Present served,
+            UndeclaredReplicaPoolNotices.Present served,
             PassthroughRouting passed,
             AcmeChallengeRelayStatus challenges,
             List<RouteClaimOutcome> ownCopies,

@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.gone.GoneService;
-import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.gone.MissingService;
+import org.bolabaden.outrider.fleet.gone.MissingServices;
 import org.bolabaden.outrider.fleet.gone.StoredRouteClaimKey;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.plan.Plan;
@@ -29,7 +29,7 @@ public final class ExpectedServicesCalculator {
     /** Returns the plan without the services that have ended, and with a service without backends for each other gone name. */
     public static Plan of(Plan plan) {
         PlannedRouting routing = PlannedRouting.of(plan);
-        GoneServices gone = routing.gone();
+        MissingServices gone = routing.gone();
         if (gone.all().isEmpty()) {
             return plan;
         }
@@ -42,7 +42,7 @@ public final class ExpectedServicesCalculator {
         Map<ServiceName, ServicePlan> services = new LinkedHashMap<>(plan.services());
         services.keySet().removeAll(ended);
         gone.down().forEach((name, copies) -> {
-            if (!passedNames.contains(name) && !copies.stream().allMatch(GoneService::drained)) {
+            if (!passedNames.contains(name) && !copies.stream().allMatch(MissingService::drained)) {
                 services.putIfAbsent(
                         name, withoutBackends(name, copies.getFirst().name()));
             }
@@ -53,9 +53,13 @@ public final class ExpectedServicesCalculator {
     private static ServicePlan withoutBackends(ServiceName name, StoredRouteClaimKey gone) {
         Service service = gone.port() == 0
                 ? Service.ofContainers(
-                        name, ServicesYamlSection.HTTP, OptionalInt.empty(), List.of(), ReplicaMode.UNSAID)
+                        name, ServicesYamlSection.HTTP, OptionalInt.empty(), List.of(), ReplicaTrafficPolicy.UNSAID)
                 : Service.ofContainers(
-                        name, ServicesYamlSection.TCP, OptionalInt.of(gone.port()), List.of(), ReplicaMode.UNSAID);
+                        name,
+                        ServicesYamlSection.TCP,
+                        OptionalInt.of(gone.port()),
+                        List.of(),
+                        ReplicaTrafficPolicy.UNSAID);
         return new ServicePlan(service, List.of(), Optional.empty(), Map.of(), false);
     }
 }

@@ -11,8 +11,8 @@ import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
+import org.bolabaden.outrider.fleet.docker.services.NodeRenameMigrator;
 import org.bolabaden.outrider.fleet.docker.services.PeerContainers;
-import org.bolabaden.outrider.fleet.docker.services.RenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
@@ -58,7 +58,7 @@ record FleetAdvertisedRoutes(
 
     private Map<NodeName, List<PublishedPortService>> containersAfter(
             ConfiguredNodes members, LatestPeerReports heard, List<PublishedPortService> own) {
-        Map<NodeName, List<PublishedPortService>> all = RenamedNodes.carry(containers, nodes, members.nodes());
+        Map<NodeName, List<PublishedPortService>> all = NodeRenameMigrator.carry(containers, nodes, members.nodes());
         all.putAll(new PeerContainers(heard.containers()).understood());
         all.keySet().retainAll(members.peers());
         all.put(members.self(), own);

@@ -13,14 +13,14 @@ import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.LocalAdvertisedRoutes;
 import org.bolabaden.outrider.fleet.discovery.TlsPassthroughDiscoveryAdapter;
-import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
+import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniRouteClassifier;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
 import org.bolabaden.outrider.fleet.docker.LabelledHostsAndPorts;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
-import org.bolabaden.outrider.fleet.election.ElectionMembership;
+import org.bolabaden.outrider.fleet.election.ElectionNodeStates;
 import org.bolabaden.outrider.fleet.election.HostClaimPrecedence;
 import org.bolabaden.outrider.fleet.election.HostClaimPrecedenceMerger;
-import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
+import org.bolabaden.outrider.fleet.gone.FleetMissingServiceNotices;
 import org.bolabaden.outrider.fleet.gone.MissingServiceNotice;
 import org.bolabaden.outrider.fleet.gone.StoredRouteClaimKey;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
@@ -29,7 +29,7 @@ import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
-/** The steps of {@link FleetRouting} that find what each node offers, and what it has ceased to offer. Pure. */
+/** The steps of {@link FleetRoutingCalculator} that find what each node offers, and what it has ceased to offer. Pure. */
 record FleetAdvertisedRoutesCollector(
         FleetRoutingInput facts,
         PreviousRoutingState memory,
@@ -51,7 +51,7 @@ record FleetAdvertisedRoutesCollector(
                 .claims();
     }
 
-    LocalRouteClaims own(Optional<LocalSniClaims> names) {
+    LocalRouteClaims own(Optional<LocalSniRouteClassifier> names) {
         StoppedContainerClaimRetention stopped = stopped();
         LocalAdvertisedRoutes routes = memory.own
                 .traefik()
@@ -76,16 +76,16 @@ record FleetAdvertisedRoutesCollector(
                                 new LabelledHostsAndPorts(states.byRequest().keySet()).hosts()));
     }
 
-    Optional<LocalSniClaims> ownNames() {
+    Optional<LocalSniRouteClassifier> ownNames() {
         return facts.own()
                 .traefik()
                 .map(reading -> steps.of(
-                        LocalSniClaims.class,
+                        LocalSniRouteClassifier.class,
                         List.of(reading.config(), reading.version(), reading.edge(), files, resolved()),
                         () -> TlsPassthroughDiscoveryAdapter.own(reading, files, resolved())));
     }
 
-    RankedAdvertisedRoutes offers(LocalRouteClaims own, FleetRouteClaims before, FleetGoneServiceNotices ledger) {
+    RankedAdvertisedRoutes offers(LocalRouteClaims own, FleetRouteClaims before, FleetMissingServiceNotices ledger) {
         NodeName self = members.self();
         Set<NodeName> longDead = FleetAdvertisedRoutes.overdue(facts.links().dead(), facts.now());
         Set<String> stopped = stoppedPassedNames(ledger);
@@ -103,7 +103,7 @@ record FleetAdvertisedRoutesCollector(
                 List.of(told.routes(), told.containers()),
                 () -> new Told(FleetRouteClaims.of(told.routes(), told.containers())));
         return steps.of(RankedAdvertisedRoutes.class, inputs, () -> {
-            ElectionMembership fleet = RouteHolderElectionState.view(facts, members);
+            ElectionNodeStates fleet = RouteHolderElectionState.view(facts, members);
             Stream<HostClaimPrecedence> recalled = own.begun().isEmpty()
                     ? Stream.empty()
                     : fleet.ofEarlierRelease().stream()
@@ -114,7 +114,7 @@ record FleetAdvertisedRoutesCollector(
         });
     }
 
-    private Set<String> stoppedPassedNames(FleetGoneServiceNotices ledger) {
+    private Set<String> stoppedPassedNames(FleetMissingServiceNotices ledger) {
         StoppedContainerClaimRetention stopped = stopped();
         return ledger.of(members.self()).stream()
                 .filter(one -> one.name().kind() == StoredRouteClaimKey.Kind.PASSED
@@ -132,7 +132,7 @@ record FleetAdvertisedRoutesCollector(
                 nodes.add(peer);
             }
         });
-        if (own.begun().isEmpty() && own.traefik().isRead() && !StateLossRecovery.lacksContainers(facts)) {
+        if (own.begun().isEmpty() && own.traefik().isRead() && !StateDirectoryLossRecovery.lacksContainers(facts)) {
             nodes.add(members.self());
         }
         return nodes;
@@ -142,9 +142,9 @@ record FleetAdvertisedRoutesCollector(
         return facts.peers().ages().getOrDefault(peer, HostOwnershipTimestampReport.NONE);
     }
 
-    FleetGoneServiceNotices ledger(LocalRouteClaims own, FleetRouteClaims before) {
+    FleetMissingServiceNotices ledger(LocalRouteClaims own, FleetRouteClaims before) {
         NodeName self = members.self();
-        GoneServicesState last = memory.gone;
+        MissingServicesState last = memory.gone;
         FleetRouteClaims claims = steps.of(
                         Own.class, List.of(self, own.offers(), own.containers()), () -> new Own(own.claims(self)))
                 .claims();
@@ -153,7 +153,7 @@ record FleetAdvertisedRoutesCollector(
         List<Object> routes = List.of(own.traefik().isRead(), own.traefik().missed());
         List<Object> known = List.of(last.ledger(), last.names(), last.expired(facts.now()));
         List<Object> inputs = List.of(members, facts.peers().gone(), before, claims, routes, docker, asksDocker, known);
-        return steps.of(FleetGoneServiceNotices.class, inputs, () -> {
+        return steps.of(FleetMissingServiceNotices.class, inputs, () -> {
             List<MissingServiceNotice> missing = last.own(
                             self, before, claims, own.traefik(), docker, asksDocker, facts.now())
                     .after(last.ledger().of(self), facts.now());

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.health.drain.Drains;
  *
  * @param files the configuration in the user's files
  * @param drains the drains in force, from all nodes
- * @param recovering true during a {@link StateLossRecovery}
+ * @param recovering true during a {@link StateDirectoryLossRecovery}
  * @param checked what this node's checks say of the copies that take turns
  */
 public record FleetRoutingInput(

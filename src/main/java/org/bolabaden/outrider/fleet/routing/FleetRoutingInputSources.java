@@ -42,14 +42,14 @@ import org.bolabaden.outrider.support.time.Deadline;
 /** The sources of the {@link FleetRoutingInput}. Each has its own thread, and only replaces its part. */
 final class FleetRoutingInputSources implements AutoCloseable {
 
-    private final RoutingStage.Inputs inputs;
+    private final RoutingDecisionLoop.Inputs inputs;
     private final InstantSource clock;
     private final NodeCaCertificates authorities = new NodeCaCertificates();
     private final AcmeChallengeRelay relay;
 
     final SettingsFromHaproxyConfig rendered;
     final BindablePorts ports;
-    private final StateLossRecovery recovery;
+    private final StateDirectoryLossRecovery recovery;
     private final Deadline waitForRecords = Deadline.after(StoredRouteHolders.LONGEST_WAIT);
     final TraefikPoller poller;
     final DockerContainerWatcher docker;
@@ -69,7 +69,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
      * @param updates is told at once of the containers that are being replaced, since a decision may take seconds on a busy host
      */
     FleetRoutingInputSources(
-            RoutingStage.Inputs inputs,
+            RoutingDecisionLoop.Inputs inputs,
             SavedRouting saved,
             Supplier<RoutingDecision> routing,
             Runnable changed,
@@ -85,7 +85,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
                 ? SettingsFromHaproxyConfig.read(settings)
                 : SettingsFromHaproxyConfig.NONE;
         this.ports = new BindablePorts(saved.containers());
-        this.recovery = new StateLossRecovery(settings, saved);
+        this.recovery = new StateDirectoryLossRecovery(settings, saved);
         this.links = new PeerConnectivityMonitor(
                 inputs.files(),
                 () -> routing.get().memory().offers.routes(),

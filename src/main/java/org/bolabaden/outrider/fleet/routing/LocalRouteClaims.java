@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.LocalAdvertisedRoutes;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
+import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniRouteClassifier;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughAdvertisement;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
@@ -47,7 +47,7 @@ record LocalRouteClaims(
     /** Takes what Traefik and Docker have now. Until one has answered, the claims that an earlier process knew count. */
     LocalRouteClaims after(
             LocalAdvertisedRoutes routes,
-            Optional<LocalSniClaims> names,
+            Optional<LocalSniRouteClassifier> names,
             Optional<List<PublishedPortService>> running,
             StoppedContainerClaimRetention stopped) {
         return new LocalRouteClaims(

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.ActiveStandbySniRelay;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReplicas;
-import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.gone.MissingServices;
 import org.bolabaden.outrider.fleet.routing.names.RequestedHostsAndPorts;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.traefik.PlannedRouterCaAndDrainFiles;
@@ -37,7 +37,7 @@ public record PlannedRouting(
         PlannedRouterCaAndDrainFiles files,
         boolean awaitsNodes,
         boolean recovering,
-        GoneServices gone)
+        MissingServices gone)
         implements FleetRoutingPlan {
 
     /** The routing of a plan that is made without a routing decision. */
@@ -48,7 +48,7 @@ public record PlannedRouting(
             PlannedRouterCaAndDrainFiles.NONE,
             false,
             false,
-            GoneServices.NONE);
+            MissingServices.NONE);
 
     /** Returns the routing that travels in the plan. */
     public static PlannedRouting of(Plan plan) {

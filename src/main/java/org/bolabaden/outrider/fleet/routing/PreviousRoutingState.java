@@ -10,9 +10,9 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeRenameOrReaddressTracker;
-import org.bolabaden.outrider.fleet.discovery.services.ImplicitReplicaPoolNotices;
+import org.bolabaden.outrider.fleet.discovery.services.UndeclaredReplicaPoolNotices;
 import org.bolabaden.outrider.fleet.docker.RouterLabelSettings;
-import org.bolabaden.outrider.fleet.gone.GoneService;
+import org.bolabaden.outrider.fleet.gone.MissingService;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
@@ -25,11 +25,11 @@ public final class PreviousRoutingState {
     final FleetAdvertisedRoutes offers;
     final NodeRenameOrReaddressTracker moves;
     final Set<Integer> ports;
-    final ImplicitReplicaPoolNotices pools;
+    final UndeclaredReplicaPoolNotices pools;
     final LabelErrorDebouncer faults;
     final Optional<ConfigWithDiscoveredServices> state;
     final RoutingStepCache.Kept results;
-    final GoneServicesState gone;
+    final MissingServicesState gone;
     final RouteHolderElectionState holders;
 
     PreviousRoutingState(
@@ -38,11 +38,11 @@ public final class PreviousRoutingState {
             FleetAdvertisedRoutes offers,
             NodeRenameOrReaddressTracker moves,
             Set<Integer> ports,
-            ImplicitReplicaPoolNotices pools,
+            UndeclaredReplicaPoolNotices pools,
             LabelErrorDebouncer faults,
             Optional<ConfigWithDiscoveredServices> state,
             RoutingStepCache.Kept results,
-            GoneServicesState gone,
+            MissingServicesState gone,
             RouteHolderElectionState holders) {
         this.labels = labels;
         this.own = own;
@@ -73,11 +73,11 @@ public final class PreviousRoutingState {
                 offers,
                 NodeRenameOrReaddressTracker.NONE,
                 saved.containers().ports(),
-                new ImplicitReplicaPoolNotices(saved.owners().pools()),
+                new UndeclaredReplicaPoolNotices(saved.owners().pools()),
                 LabelErrorDebouncer.NONE,
                 Optional.empty(),
                 RoutingStepCache.Kept.NONE,
-                GoneServicesState.restored(saved.gone()),
+                MissingServicesState.restored(saved.gone()),
                 RouteHolderElectionState.restored(saved, members.self()));
     }
 
@@ -92,13 +92,13 @@ public final class PreviousRoutingState {
         return !goneNames(name).isEmpty() || !holders.toForget(name).isEmpty();
     }
 
-    private List<GoneService> goneNames(String name) {
+    private List<MissingService> goneNames(String name) {
         return gone.names().map(known -> known.toForget(name)).orElse(List.of());
     }
 
     /** Returns this memory after {@code outrider forget}: the name's outage has ended, and its holder has given it up. */
     public PreviousRoutingState forgetting(String name, Instant now) {
-        List<GoneService> names = goneNames(name);
+        List<MissingService> names = goneNames(name);
         Set<PortOrHostName> places = new HashSet<>(holders.toForget(name));
         names.forEach(one -> places.addAll(holders.toForget(
                 one.name().hasHost()

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
+import org.bolabaden.outrider.fleet.discovery.passthrough.AdvertisedSniRoute;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniNameReservation;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.election.HostClaimPrecedence;
@@ -44,7 +44,7 @@ record RankedAdvertisedRoutes(FleetAdvertisedRoutes all, List<HostClaimPrecedenc
                         .map(one::since)
                         .orElse(one))
                 .toList();
-        List<SniClaim> names = offers.passed().claims().stream()
+        List<AdvertisedSniRoute> names = offers.passed().claims().stream()
                 .map(one ->
                         one.with(one.standing(), since.getOrDefault(one.name().toString(), one.since())))
                 .toList();

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.election.ElectionCandidates;
-import org.bolabaden.outrider.fleet.election.ElectionMembership;
+import org.bolabaden.outrider.fleet.election.ElectionNodeStates;
 import org.bolabaden.outrider.fleet.election.ElectionOutcome;
 import org.bolabaden.outrider.fleet.election.HostClaimPrecedence;
 import org.bolabaden.outrider.fleet.election.RouteHolderElection;
@@ -63,7 +63,9 @@ record RouteHolderElectionState(
             Optional<Registry> last,
             RoutingStepCache steps) {
         List<Boolean> read = List.of(
-                StateLossRecovery.lacksContainers(facts), facts.own().traefik().isPresent(), facts.recovering());
+                StateDirectoryLossRecovery.lacksContainers(facts),
+                facts.own().traefik().isPresent(),
+                facts.recovering());
         return steps.of(
                 RouteHolderElectionState.class,
                 List.of(this, members, offers, last, facts.peers().holders(), facts.checked(), facts.drains(), read),
@@ -75,10 +77,10 @@ record RouteHolderElectionState(
             ConfiguredNodes members,
             ElectionCandidateCollector offers,
             Optional<Registry> last) {
-        ElectionMembership fleet = view(facts, members);
+        ElectionNodeStates fleet = view(facts, members);
         ElectionCandidates contenders = offers.all(
                 ledger.hearing(fleet),
-                !StateLossRecovery.lacksContainers(facts),
+                !StateDirectoryLossRecovery.lacksContainers(facts),
                 facts.own().traefik().isPresent());
         Map<PortOrHostName, String> names = new HashMap<>();
         last.stream()
@@ -93,7 +95,7 @@ record RouteHolderElectionState(
                 next.ledger(), Optional.of(next), next.holdings(), next.report(), offers.kept(next));
     }
 
-    static ElectionMembership view(FleetRoutingInput facts, ConfiguredNodes members) {
+    static ElectionNodeStates view(FleetRoutingInput facts, ConfiguredNodes members) {
         Map<NodeName, String> addresses = new HashMap<>();
         members.nodes().forEach((name, node) -> node.address().ifPresent(address -> addresses.put(name, address)));
 
@@ -104,7 +106,7 @@ record RouteHolderElectionState(
                         .add(facts.files().registry().nameOf(drain.by()));
             }
         }
-        return new ElectionMembership(
+        return new ElectionNodeStates(
                 members.self(), members.peers(), addresses, facts.peers().holders(), drained, facts.recovering());
     }
 

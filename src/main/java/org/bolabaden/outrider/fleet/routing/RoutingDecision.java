@@ -5,14 +5,14 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
-import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
+import org.bolabaden.outrider.fleet.docker.StartingOrStoppingContainer;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.plan.Planner;
 
 /**
- * One decision of {@link FleetRouting}: who serves each name, and what this node has to write, tell and keep for that. Immutable.
+ * One decision of {@link FleetRoutingCalculator}: who serves each name, and what this node has to write, tell and keep for that. Immutable.
  *
  * @param running the user's configuration, with a service for each name that containers' labels give to the fleet
  * @param planned what the plan takes besides these services
@@ -31,7 +31,7 @@ public record RoutingDecision(
     }
 
     /** Returns this node's containers that are coming or going. */
-    public List<ContainerInTransition> containerChanges() {
+    public List<StartingOrStoppingContainer> containerChanges() {
         return discovered
                 .flatMap(now -> now.facts().own().docker())
                 .flatMap(LocalPublishedServices::states)

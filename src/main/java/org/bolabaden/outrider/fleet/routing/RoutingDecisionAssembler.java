@@ -13,27 +13,27 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.HostNameOwnersFile;
+import org.bolabaden.outrider.fleet.discovery.DeadNodesAndPoolsStateFile;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.PeerTraefikUrlValidator;
 import org.bolabaden.outrider.fleet.discovery.hops.AcmeChallengeRelayStatus;
-import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeRenameOrReaddressTracker;
 import org.bolabaden.outrider.fleet.discovery.localroutes.TraefikRouterErrorAdvisor;
 import org.bolabaden.outrider.fleet.discovery.localroutes.UnloadedTraefikFileDetector;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
-import org.bolabaden.outrider.fleet.discovery.services.ImplicitReplicaPoolNotices;
+import org.bolabaden.outrider.fleet.discovery.services.UndeclaredReplicaPoolNotices;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.faults.DroppedRouters;
 import org.bolabaden.outrider.fleet.election.RouteHolderElectionReport;
 import org.bolabaden.outrider.fleet.election.StoredRouteHolders;
-import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
-import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.gone.FleetMissingServiceNotices;
+import org.bolabaden.outrider.fleet.gone.MissingServices;
 import org.bolabaden.outrider.fleet.routing.names.ContainerRequestedHosts;
-import org.bolabaden.outrider.fleet.routing.names.GoneServiceRetention;
+import org.bolabaden.outrider.fleet.routing.names.MissingServiceRetention;
 import org.bolabaden.outrider.fleet.routing.names.RequestedHostsAndPorts;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
@@ -48,7 +48,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
 /**
- * The last steps of a decision, which choose nothing. They put what {@link FleetRouting} has decided into the forms that
+ * The last steps of a decision, which choose nothing. They put what {@link FleetRoutingCalculator} has decided into the forms that
  * the peers, the disk, the proxies and the operator get. Pure.
  *
  * @param files the user's configuration, with the settings that this node's labels add
@@ -63,7 +63,7 @@ record RoutingDecisionAssembler(
     LocalRoutingReport report(
             LocalRouteClaims own,
             PassthroughRouting passed,
-            FleetGoneServiceNotices gone,
+            FleetMissingServiceNotices gone,
             RouteHolderElectionReport holders) {
 
         // The peers keep this node's last offers meanwhile. New ones would lack the leases that it has granted.
@@ -85,9 +85,9 @@ record RoutingDecisionAssembler(
             FleetAdvertisedRoutes offers,
             LocalRoutingReport report,
             ServicesFromOutriderLabels labelled,
-            ImplicitReplicaPoolNotices pools,
-            FleetGoneServiceNotices gone) {
-        HostNameOwnersFile owners = new HostNameOwnersFile(
+            UndeclaredReplicaPoolNotices pools,
+            FleetMissingServiceNotices gone) {
+        DeadNodesAndPoolsStateFile owners = new DeadNodesAndPoolsStateFile(
                 Optional.of(members.self()), facts.links().dead(), pools.told());
         Map<NodeName, NodeRouteAdvertisement> routes = new TreeMap<>(offers.routes());
         report.offers().ifPresent(own -> routes.put(members.self(), own));
@@ -101,25 +101,25 @@ record RoutingDecisionAssembler(
     }
 
     RequestedHostsAndPorts names(
-            ForwardingMethodSelector choices,
+            HopProtocolSelector choices,
             FleetRouteClaims claims,
             HostNameOwners owners,
             ServicesFromOutriderLabels labelled,
             PassthroughRouting passed,
-            GoneServices gone) {
+            MissingServices gone) {
         Optional<TraefikConfig> traefik = facts.own().traefik().map(TraefikPollResult::config);
         return steps.of(
                 RequestedHostsAndPorts.class,
                 List.of(files, traefik, choices, claims, owners, labelled, passed.names(), gone),
                 () -> RequestedHostsAndPorts.of(Stream.concat(
                         RequestedHostsAndPorts.written(files.registry()),
-                        new GoneServiceRetention(gone, claims)
+                        new MissingServiceRetention(gone, claims)
                                 .among(new ContainerRequestedHosts(choices, owners, labelled, passed.names())
                                         .all(claims, traefik)))));
     }
 
     /** Returns why names that this node's labels and files ask for have no working router in its Traefik. */
-    List<SiteRequestPathFault> labelFaults(ForwardingMethodSelector choices) {
+    List<SiteRequestPathFault> labelFaults(HopProtocolSelector choices) {
         Optional<TraefikConfig> traefik = facts.own().traefik().map(TraefikPollResult::config);
         TraefikEntryPointNames visitors =
                 choices.own().map(NodeRouteAdvertisement::entryPoints).orElse(TraefikEntryPointNames.UNKNOWN);
@@ -143,7 +143,7 @@ record RoutingDecisionAssembler(
     }
 
     PlannedRouterCaAndDrainFiles ownFiles(
-            ForwardingMethodSelector choices,
+            HopProtocolSelector choices,
             NodeRenameOrReaddressTracker moves,
             AcmeChallengeRelayStatus challenges,
             PassthroughRouting passed) {
@@ -155,7 +155,7 @@ record RoutingDecisionAssembler(
         return steps.of(
                 PlannedRouterCaAndDrainFiles.class,
                 List.of(files, choices, moves.hops(), challenges, relayPort, passed, authorities),
-                () -> new ExtraProxyFilePlanner(files.settings())
+                () -> new RouterCaAndDrainFilePlanner(files.settings())
                         .hop(choices.with(moves.hops()))
                         .challenges(challenges, relayPort)
                         .passed(passed)

@@ -43,7 +43,8 @@ public final class RoutingFromSavedState {
                 PassthroughObservedState.NONE,
                 Drains.NONE,
                 now);
-        return FleetRouting.decide(facts, PreviousRoutingState.of(saved, files, NodeToNodeRequestSecret.random(), now))
+        return FleetRoutingCalculator.decide(
+                        facts, PreviousRoutingState.of(saved, files, NodeToNodeRequestSecret.random(), now))
                 .running()
                 .registry();
     }

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.election.ElectionOutcome;
@@ -51,9 +51,9 @@ record UnclosedFailoverConnectionWarnings(Configuration running, PassthroughRout
         };
     }
 
-    private boolean canEnd(Service service, RouteForwardingPlan variant) {
+    private boolean canEnd(Service service, ForwardingRouterSettings variant) {
         return running.settings().haproxy().socket().isPresent()
-                && variant.hopKind() != RouteForwardingPlan.HopKind.HEADERS
+                && variant.hopKind() != ForwardingRouterSettings.HopKind.HEADERS
                 && running.registry()
                         .forwarding()
                         .listener()

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.files.FileChangeStamp;
+import org.bolabaden.outrider.support.files.FileAttributesFingerprint;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -57,7 +57,7 @@ public final class TraefikApiListReader {
     private Optional<Whole> whole = Optional.empty();
     private final MemoizedResult<TraefikConfig> adapted = new MemoizedResult<>();
 
-    private Map<Path, FileChangeStamp> files = Map.of();
+    private Map<Path, FileAttributesFingerprint> files = Map.of();
     private Deadline filesLoaded = Deadline.now();
 
     /**
@@ -187,9 +187,9 @@ public final class TraefikApiListReader {
     }
 
     private boolean hasEditedFiles(List<NodeSettings.Template> templates) {
-        Map<Path, FileChangeStamp> before = files;
+        Map<Path, FileAttributesFingerprint> before = files;
         files = DynamicConfigFileReader.ofOthers(templates).stream()
-                .collect(Collectors.toMap(file -> file, FileChangeStamp::of));
+                .collect(Collectors.toMap(file -> file, FileAttributesFingerprint::of));
         if (!files.equals(before)) {
             filesLoaded = Deadline.after(TAKES_A_FILE);
         }

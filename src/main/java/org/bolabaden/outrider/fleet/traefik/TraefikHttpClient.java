@@ -16,7 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.HttpsURLConnection;
-import org.bolabaden.outrider.support.files.CopyOnChangeBuffer;
+import org.bolabaden.outrider.support.files.CopyOnChangeOutputStream;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.bolabaden.outrider.support.tls.SystemTrustManager;
 
@@ -46,8 +46,8 @@ final class TraefikHttpClient {
 
         /** Returns the collector for the next answer to the same request. Each body wraps a whole array. */
         @SuppressWarnings("ByteBufferBackingArray")
-        private CopyOnChangeBuffer next() {
-            return new CopyOnChangeBuffer(body.array());
+        private CopyOnChangeOutputStream next() {
+            return new CopyOnChangeOutputStream(body.array());
         }
 
         String text() throws IOException {
@@ -77,7 +77,7 @@ final class TraefikHttpClient {
         return exchange(url, "text/plain;version=0.0.4", Map.of(), connection -> {
             requireOk(connection.getResponseCode());
             LockSupport.parkNanos(PRINTS_METRICS.toNanos());
-            CopyOnChangeBuffer page = last.next();
+            CopyOnChangeOutputStream page = last.next();
             InputStream body = connection.getInputStream();
             try (OutputStream lines = new MetricLineFilter(names, page)) {
                 copy("gzip".equals(connection.getContentEncoding()) ? new GZIPInputStream(body) : body, lines);
@@ -162,7 +162,7 @@ final class TraefikHttpClient {
     }
 
     private static byte[] read(InputStream in, Answer last) throws IOException {
-        CopyOnChangeBuffer page = last.next();
+        CopyOnChangeOutputStream page = last.next();
         copy(in, page);
         return page.bytes();
     }

@@ -13,14 +13,14 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.traefik.TraefikServiceCounters.OfService;
-import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
+import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.MetricsWriter.MetricType;
 import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
-import org.bolabaden.outrider.support.observe.ProxyCounterTotals;
+import org.bolabaden.outrider.support.observe.ProxyCounterAccumulator;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -60,7 +60,7 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
     private final long startMillis = System.currentTimeMillis();
 
     // The next two fields are guarded by this object's lock.
-    private final ProxyCounterTotals<TraefikMetricKey> growth = new ProxyCounterTotals<>();
+    private final ProxyCounterAccumulator<TraefikMetricKey> growth = new ProxyCounterAccumulator<>();
     private boolean readSinceTaken;
 
     private int failures;
@@ -205,7 +205,7 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
     }
 
     /** Shows {@code outrider_traefik_up}; the series of the services are {@linkplain #write written} at each scrape. */
-    public void register(DynamicSeriesMeters meters) {
+    public void register(DynamicLabelMeters meters) {
         meters.gauge(
                 "outrider.traefik.up",
                 "1 while Traefik's metrics can be read.",

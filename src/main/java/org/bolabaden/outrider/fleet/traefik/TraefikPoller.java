@@ -16,8 +16,8 @@ import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.health.ratelimit.RecentTraefikLatency;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.health.ratelimit.TraefikResponsiveness;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
@@ -170,7 +170,7 @@ public final class TraefikPoller implements Stage {
     /** Returns false from the first poll that fails or hangs, long before Traefik counts as down. */
     public boolean answersNow() {
         return health.lastFault().isEmpty()
-                && budget.speed() != RecentTraefikLatency.STALLED
+                && budget.speed() != TraefikResponsiveness.STALLED
                 && answerDue.filter(Deadline::hasPassed).isEmpty();
     }
 

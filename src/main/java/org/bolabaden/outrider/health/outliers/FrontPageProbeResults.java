@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
@@ -61,8 +61,8 @@ record FrontPageProbeResults(Instant asked, Map<BackendId, String> failing, Set<
         return twins.up().size() > 1
                 && (twins.service().route().isEmpty()
                         || twins.up().stream()
-                                .noneMatch(backend ->
-                                        backend.check() instanceof Check.Tls || backend.check() instanceof Check.Tcp));
+                                .noneMatch(backend -> backend.check() instanceof HealthCheckDefinition.Tls
+                                        || backend.check() instanceof HealthCheckDefinition.Tcp));
     }
 
     /** Requests the front page from all twins at once. */
@@ -126,7 +126,7 @@ record FrontPageProbeResults(Instant asked, Map<BackendId, String> failing, Set<
                 .toCompletableFuture();
     }
 
-    private static Check request(Service service, Backend backend, Duration timeout) {
+    private static HealthCheckDefinition request(Service service, Backend backend, Duration timeout) {
         List<HostPattern> hosts = backend.url().isEmpty() ? service.hosts() : List.of();
         Optional<String> host = service.route()
                 .map(DiscoveredRoute::askedName)
@@ -136,9 +136,9 @@ record FrontPageProbeResults(Instant asked, Map<BackendId, String> failing, Set<
                 .or(() -> hosts.stream()
                         .map(pattern -> HostPattern.sample(pattern.text()))
                         .findFirst());
-        return new Check.Http(
-                new Check.Common(new Check.Schedule(timeout, timeout)),
-                new Check.Http.Request(
+        return new HealthCheckDefinition.Http(
+                new HealthCheckDefinition.Common(new HealthCheckDefinition.Schedule(timeout, timeout)),
+                new HealthCheckDefinition.Http.Request(
                         "GET",
                         path(service),
                         host,
@@ -148,14 +148,16 @@ record FrontPageProbeResults(Instant asked, Map<BackendId, String> failing, Set<
                                         route.variants().getFirst().terms(),
                                         route.mark()))
                                 .orElse(Map.of())),
-                Check.Http.Expectation.of(HttpStatusRanges.ANY_ANSWER, Optional.empty()),
+                HealthCheckDefinition.Http.Expectation.of(HttpStatusRanges.ANY_ANSWER, Optional.empty()),
                 Optional.empty(),
                 HttpVersion.HTTP_1_1);
     }
 
     /** A followed backend has no site's name, unless its health check sends one. Without it, the request names the server's address. */
     private static Optional<String> checkedHost(Backend backend) {
-        return backend.check() instanceof Check.Http http ? http.request().host() : Optional.empty();
+        return backend.check() instanceof HealthCheckDefinition.Http http
+                ? http.request().host()
+                : Optional.empty();
     }
 
     private static String path(Service service) {

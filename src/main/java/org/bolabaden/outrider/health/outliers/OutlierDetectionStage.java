@@ -30,7 +30,7 @@ import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
-import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
+import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
@@ -52,7 +52,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     private final PeriodicWorker worker;
     private final ProxyRequestCounterDeltas<BackendId> haproxy = new ProxyRequestCounterDeltas<>();
     private final TraefikRequestsToBackendsMapper traefik = new TraefikRequestsToBackendsMapper();
-    private final MiddlewareFailures middlewares = new MiddlewareFailures();
+    private final MiddlewareFailureDetector middlewares = new MiddlewareFailureDetector();
     private final BackendLatencies latencies = new BackendLatencies();
     private Optional<Map<String, ResponseCounts>> routerCounts = Optional.empty();
     private final Map<ServiceName, OutlierDetector> watches = new HashMap<>();
@@ -63,7 +63,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     private Instant traefikMovedAt = Instant.EPOCH;
     private volatile NodeSettings.HealthChecks settings = NodeSettings.HealthChecks.DEFAULT;
     private volatile boolean lively;
-    private volatile Outliers outliers = Outliers.NONE;
+    private volatile OutlierDetectionResult outliers = OutlierDetectionResult.NONE;
     private volatile Map<ServiceName, String> overloaded = Map.of();
     private volatile OutlierReport report = OutlierReport.NOTHING;
 
@@ -171,7 +171,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
         lively = pools.anyIsLively(now);
         overloaded = pools.overloaded();
         inputs.fullCopies().tell(pools.fillingUp());
-        Outliers next = pools.forPlan(report, now);
+        OutlierDetectionResult next = pools.forPlan(report, now);
         if (!next.equals(outliers)) {
             next.spilloverSince(outliers).forEach(events::emit);
             outliers = next;
@@ -288,7 +288,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     /**
      * Returns which backends the next plan must take out, or give less weight, because of what visitors get there.
      */
-    public Outliers outliers() {
+    public OutlierDetectionResult outliers() {
         return outliers;
     }
 
@@ -307,7 +307,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     }
 
     /** Adds the gauge, which has series only for ejected backends. */
-    public void register(DynamicSeriesMeters meters) {
+    public void register(DynamicLabelMeters meters) {
         meters.gauges(
                 "outrider.backend.ejected",
                 "1 while the backend is ejected, or gets only test traffic, because it failed clients'"

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.weights.LocalQueueingEvidence;
 import org.bolabaden.outrider.health.weights.LocalQueueingEvidence.Spread;
@@ -176,7 +176,8 @@ final class PoolWeightTracker {
     private Spread spread(Facts facts, Instant now) {
         Service service = facts.twins().service();
         if (facts.hasLabels()) {
-            return service.route().orElseThrow().variants().getFirst().hopKind() == RouteForwardingPlan.HopKind.HEADERS
+            return service.route().orElseThrow().variants().getFirst().hopKind()
+                            == ForwardingRouterSettings.HopKind.HEADERS
                     ? Spread.BY_LOAD_TOGETHER
                     : Spread.BY_LOAD;
         }
@@ -210,11 +211,11 @@ final class PoolWeightTracker {
         if (facts.twinsFillUp()) {
             return new LocalQueueingEvidence(LocalQueueingEvidence.Finding.NO_ROOM, "", spread(facts, now));
         }
-        wantsRace = queue.wantsRace(now) && LatencyComparison.canTell(facts.twins());
+        wantsRace = queue.wantsRace(now) && LocalAndRemoteProbeLatency.canTell(facts.twins());
         return queue.finding(now).with(spread(facts, now));
     }
 
-    /** Returns true if the last step asks for a {@link LatencyComparison}. */
+    /** Returns true if the last step asks for a {@link LocalAndRemoteProbeLatency}. */
     boolean wantsRace() {
         return wantsRace && !isShared();
     }
@@ -224,7 +225,7 @@ final class PoolWeightTracker {
         return fillsUp || isShared();
     }
 
-    void take(LatencyComparison race, Instant now) {
+    void take(LocalAndRemoteProbeLatency race, Instant now) {
         queue.take(race, now);
     }
 

@@ -34,7 +34,7 @@ public final class PoolWeightTrackers {
     private final PerServiceExceptionGuard faults;
     private final ProxyRequestCounterDeltas<BackendId> haproxy = new ProxyRequestCounterDeltas<>();
     private final Map<ServiceName, PoolWeightTracker> pools = new HashMap<>();
-    private final Map<ServiceName, CompletableFuture<LatencyComparison>> races = new HashMap<>();
+    private final Map<ServiceName, CompletableFuture<LocalAndRemoteProbeLatency>> races = new HashMap<>();
     private int raceNumber;
 
     PoolWeightTrackers(OutlierDetectionStage.Inputs inputs, PerServiceExceptionGuard faults) {
@@ -89,7 +89,8 @@ public final class PoolWeightTrackers {
                                 balancing),
                         now);
                 if (pool.wantsRace()) {
-                    races.computeIfAbsent(service, _ -> LatencyComparison.run(twins, inputs.prober(), raceNumber++));
+                    races.computeIfAbsent(
+                            service, _ -> LocalAndRemoteProbeLatency.run(twins, inputs.prober(), raceNumber++));
                 }
             }
         });
@@ -114,7 +115,7 @@ public final class PoolWeightTrackers {
     }
 
     private void endRace(ServiceName service, PoolWeightTracker pool, Instant now) {
-        CompletableFuture<LatencyComparison> race = races.get(service);
+        CompletableFuture<LocalAndRemoteProbeLatency> race = races.get(service);
         if (race != null && race.isDone()) {
             races.keySet().remove(service);
             pool.take(race.join(), now);
@@ -130,7 +131,7 @@ public final class PoolWeightTrackers {
     }
 
     /** Returns what the next plan must do about these pools and about the report's backends. */
-    Outliers forPlan(OutlierReport report, Instant now) {
+    OutlierDetectionResult forPlan(OutlierReport report, Instant now) {
         Map<ServiceName, PoolWeightAdjustments> shares = new HashMap<>();
         Set<ServiceName> apart = new HashSet<>(report.countedApart());
         Set<ServiceName> byLoad = new HashSet<>();
@@ -149,7 +150,8 @@ public final class PoolWeightTrackers {
                 sharedLately.add(service);
             }
         });
-        return new Outliers(report.having(OutlierState.Ejection.class), shares, apart, byLoad, sharedLately);
+        return new OutlierDetectionResult(
+                report.having(OutlierState.Ejection.class), shares, apart, byLoad, sharedLately);
     }
 
     /** Returns the evidence for each pool that is certainly overloaded. */

@@ -1,6 +1,6 @@
 /**
  * Outlier detection. In come the proxies' counters of responses and the answers to Outrider's own requests for a front
- * page. Out go the backends that fail visitors while a twin does not ({@link org.bolabaden.outrider.health.outliers.Outliers}),
+ * page. Out go the backends that fail visitors while a twin does not ({@link org.bolabaden.outrider.health.outliers.OutlierDetectionResult}),
  * and the errors for which no backend is to blame. It must never eject the last backend, nor a backend for errors that its twins
  * would give too.
  */

@@ -149,15 +149,15 @@ public final class TraefikProbeRateLimiter {
 
     /** Returns true if the edge answers late or not at all, which explains a request that got no answer. */
     public synchronized boolean isBehind() {
-        return answersLate() || speed() == RecentTraefikLatency.STALLED;
+        return answersLate() || speed() == TraefikResponsiveness.STALLED;
     }
 
-    public synchronized RecentTraefikLatency speed() {
+    public synchronized TraefikResponsiveness speed() {
         if (answersLate() && lateAnswers >= LATE_ANSWERS_UNTIL_SLOW) {
-            return RecentTraefikLatency.SLOW;
+            return TraefikResponsiveness.SLOW;
         }
         boolean unanswered = lastTimeout - lastAnswer > 0 && nanoTime.getAsLong() - lastTimeout < MEMORY;
-        return unanswered && !unreachable ? RecentTraefikLatency.STALLED : RecentTraefikLatency.PROMPT;
+        return unanswered && !unreachable ? TraefikResponsiveness.STALLED : TraefikResponsiveness.PROMPT;
     }
 
     private void shrink(long waited, long now) {

@@ -57,7 +57,7 @@ public final class TraefikProbeRateLimiters {
     /** Returns the nodes whose Traefik is slow. */
     public Set<NodeName> slow() {
         return byNode.keySet().stream()
-                .filter(node -> of(node).speed() == RecentTraefikLatency.SLOW)
+                .filter(node -> of(node).speed() == TraefikResponsiveness.SLOW)
                 .collect(Collectors.toSet());
     }
 }

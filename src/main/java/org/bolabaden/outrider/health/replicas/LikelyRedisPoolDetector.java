@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 
 /**
  * Tells from the files alone which tcp services may be pools of Redis servers. Pure.
@@ -51,14 +51,19 @@ public final class LikelyRedisPoolDetector {
                 .toList();
     }
 
-    private static Check asking(Check.Common common, Check.Redis own) {
-        return new Check.Redis(common, Optional.of(Check.Redis.Role.PRIMARY), Optional.empty(), own.login(), own.tls());
+    private static HealthCheckDefinition asking(HealthCheckDefinition.Common common, HealthCheckDefinition.Redis own) {
+        return new HealthCheckDefinition.Redis(
+                common,
+                Optional.of(HealthCheckDefinition.Redis.Role.PRIMARY),
+                Optional.empty(),
+                own.login(),
+                own.tls());
     }
 
-    private static Check asking(Check other) {
-        return new Check.Redis(
-                new Check.Common(other.schedule()),
-                Optional.of(Check.Redis.Role.PRIMARY),
+    private static HealthCheckDefinition asking(HealthCheckDefinition other) {
+        return new HealthCheckDefinition.Redis(
+                new HealthCheckDefinition.Common(other.schedule()),
+                Optional.of(HealthCheckDefinition.Redis.Role.PRIMARY),
                 Optional.empty(),
                 Optional.empty(),
                 other.common().elsewhere() ? Optional.empty() : other.tls());
@@ -81,19 +86,21 @@ public final class LikelyRedisPoolDetector {
                 && service.readsOf().isEmpty()
                 && serving(service).count() > 1
                 && serving(service)
-                        .allMatch(backend ->
-                                redisCheck(backend).flatMap(Check.Redis::role).isEmpty());
+                        .allMatch(backend -> redisCheck(backend)
+                                .flatMap(HealthCheckDefinition.Redis::role)
+                                .isEmpty());
     }
 
     private static Stream<Backend> serving(Service service) {
         return service.backends().stream().filter(backend -> backend.weight().value() > 0);
     }
 
-    private static Optional<Check.Redis> redisCheck(Backend backend) {
-        return (backend.check() instanceof Check.Several several
+    private static Optional<HealthCheckDefinition.Redis> redisCheck(Backend backend) {
+        return (backend.check() instanceof HealthCheckDefinition.Several several
                         ? several.parts().stream()
                         : Stream.of(backend.check()))
-                .flatMap(check -> check instanceof Check.Redis redis ? Stream.of(redis) : Stream.empty())
+                .flatMap(
+                        check -> check instanceof HealthCheckDefinition.Redis redis ? Stream.of(redis) : Stream.empty())
                 .findFirst();
     }
 

@@ -20,9 +20,9 @@ import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryTrackingConfig;
 import org.bolabaden.outrider.health.sentinel.decision.RoleCommandPrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.SavedPrimary;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelObservation;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryDetector;
-import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
-import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdateMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.decision.StaticPrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
@@ -99,7 +99,7 @@ public final class PrimaryTracker {
      *
      * @return the detector before and after the signal; empty if the service is not tracked
      */
-    public Optional<Step> accept(SentinelUpdateMessage signal) {
+    public Optional<Step> accept(SentinelObservationMessage signal) {
         return change(signal.service(), detector -> detector.next(signal.signal()));
     }
 
@@ -110,7 +110,7 @@ public final class PrimaryTracker {
 
     /** Forgets what was decided about the service, and decides again from what is known now. */
     void forget(ServiceName service, Instant now) {
-        change(service, detector -> detector.forgetting().next(new SentinelUpdate.Ticked(now)));
+        change(service, detector -> detector.forgetting().next(new SentinelObservation.Ticked(now)));
     }
 
     private synchronized Optional<Step> change(ServiceName service, UnaryOperator<PrimaryDetector> change) {

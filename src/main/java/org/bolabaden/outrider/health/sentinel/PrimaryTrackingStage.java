@@ -26,8 +26,8 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.Failover;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
-import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
-import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdateMessage;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelObservation;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.risks.FailoverRiskDiagnostics;
 import org.bolabaden.outrider.health.sentinel.sessions.PrimarySwitchover;
@@ -182,15 +182,16 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     }
 
     /** Processes one signal of a Sentinel or Redis server. Never blocks; any thread may call it. */
-    public void heard(SentinelUpdateMessage signal) {
+    public void heard(SentinelObservationMessage signal) {
         quietFrom.put(signal.service(), Deadline.after(QUIET));
-        if (!(signal.signal() instanceof SentinelUpdate.Viewed || signal.signal() instanceof SentinelUpdate.Answered)) {
+        if (!(signal.signal() instanceof SentinelObservation.Viewed
+                || signal.signal() instanceof SentinelObservation.Answered)) {
             worker.endRest();
         }
         accept(signal);
     }
 
-    private void accept(SentinelUpdateMessage signal) {
+    private void accept(SentinelObservationMessage signal) {
         tracker.accept(signal).ifPresent(step -> {
             PrimaryEvents.seen(step).forEach(events::emit);
             PrimaryEvents.abandoned(step).ifPresent(why -> metrics.count(signal.service(), SentinelMetrics.ABANDONED));
@@ -205,7 +206,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
      * Records a step that HAProxy took in a failover, such as cutting sessions. Never blocks; any thread may call it.
      */
     public void noted(ServiceName service, Failover.Kind kind, Instant at, String detail) {
-        heard(new SentinelUpdateMessage(service, new SentinelUpdate.Noted(at, kind, detail)));
+        heard(new SentinelObservationMessage(service, new SentinelObservation.Noted(at, kind, detail)));
     }
 
     /** Returns the primary in force for each service that has one. */
@@ -304,7 +305,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     }
 
     /** The primaries that lost data in a restart within the last hour. */
-    public List<DataLoss> dataLosses() {
+    public List<RedisDataLoss> dataLosses() {
         return dataLoss.losses();
     }
 
@@ -334,8 +335,8 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
         quietFrom.keySet().retainAll(services);
         services.stream()
                 .filter(this::isQuiet)
-                .forEach(service ->
-                        accept(new SentinelUpdateMessage(service, new SentinelUpdate.Ticked(clock.instant()))));
+                .forEach(service -> accept(
+                        new SentinelObservationMessage(service, new SentinelObservation.Ticked(clock.instant()))));
         publish();
         warnings.look(inForce, connector.minReplicas(), now).forEach(events::emit);
         dataLoss.look(inForce, connector.facts(), now).forEach(events::emit);

@@ -26,7 +26,7 @@ final class RedisDataLossDetector {
 
     private final Map<ServiceName, Seen> seen = new HashMap<>();
     private final FaultTracker<ServiceName> warned = new FaultTracker<>();
-    private final Map<ServiceName, DataLoss> losses = new ConcurrentHashMap<>();
+    private final Map<ServiceName, RedisDataLoss> losses = new ConcurrentHashMap<>();
 
     private record Seen(Endpoint primary, RedisInfoReply info) {}
 
@@ -62,7 +62,7 @@ final class RedisDataLossDetector {
         // Losing half of the keys counts as data loss. Keys expire and clients write meanwhile, so the count is seldom
         // unchanged after a harmless restart, and seldom 0 after a loss.
         if (had > 0 && has <= had / 2) {
-            DataLoss loss = new DataLoss(service, after.primary(), now, had, has);
+            RedisDataLoss loss = new RedisDataLoss(service, after.primary(), now, had, has);
             losses.put(service, loss);
             return Optional.of(Event.error("primary_lost_data")
                     .service(service)
@@ -85,7 +85,7 @@ final class RedisDataLossDetector {
     }
 
     /** Returns the latest data loss of each service within the last hour. */
-    List<DataLoss> losses() {
+    List<RedisDataLoss> losses() {
         return List.copyOf(losses.values());
     }
 }

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
-import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
+import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 
 /**
  * The meters of Sentinels and primaries: {@code outrider_sentinel_up}, {@code outrider_sentinel_primary}, one series
@@ -38,7 +38,7 @@ public final class SentinelMetrics {
                 .increment();
     }
 
-    public void register(DynamicSeriesMeters meters) {
+    public void register(DynamicLabelMeters meters) {
         meters.gauges("outrider.sentinel.up", "1 while the sentinel is subscribed to and answers.", this::reached);
         meters.gauges(
                 "outrider.sentinel.primary",

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.followed.HaproxyServerReport;
@@ -98,7 +98,7 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
         return Optional.ofNullable(services.get(backend.id().service()))
                 .flatMap(service -> standby(service, backend, result, report))
                 .map(why ->
-                        PrimaryStandbyCheckRecognizer.isPostgres(backend, report) && isPortClosed(backend, result.at())
+                        DatabaseRoleCheckRecognizer.isPostgres(backend, report) && isPortClosed(backend, result.at())
                                 ? new FailureReason(FailureReason.Kind.REFUSED)
                                 : why);
     }
@@ -108,16 +108,16 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
         boolean passesOurs = result.failure()
                 .filter(why -> !why.kind().equals(FailureReason.Kind.HAPROXY))
                 .isEmpty();
-        boolean aboutHealth = PrimaryStandbyCheckRecognizer.asksForHealth(backend.check()) && !result.passed();
-        if (!PrimaryStandbyCheckRecognizer.byFiles(service)
+        boolean aboutHealth = DatabaseRoleCheckRecognizer.asksForHealth(backend.check()) && !result.passed();
+        if (!DatabaseRoleCheckRecognizer.byFiles(service)
                 .orElseGet(() -> !aboutHealth
                         && report.filter(one -> pools.asksRole(backend, one)).isPresent())) {
             return Optional.empty();
         }
-        boolean declinesOurs = PrimaryStandbyCheckRecognizer.declines(backend.check(), result);
+        boolean declinesOurs = DatabaseRoleCheckRecognizer.declines(backend.check(), result);
         if (report.filter(HaproxyServerReport::declines).isPresent()
                 && (declinesOurs
-                        || (passesOurs && !PrimaryStandbyCheckRecognizer.isSealedVault(backend.check(), result)))) {
+                        || (passesOurs && !DatabaseRoleCheckRecognizer.isSealedVault(backend.check(), result)))) {
             return Optional.of(FailureReason.STANDBY_IN_HAPROXY);
         }
         return declinesOurs && !passesOurs && mayGoOut(service, backend)
@@ -145,7 +145,8 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
                         .compareTo(PORT_PAUSE)
                 >= 0) {
             portTriedAt.put(id, now);
-            var _ = prober.apply(backend.with(new Check.Tcp(backend.check().schedule())))
+            var _ = prober.apply(backend.with(
+                            new HealthCheckDefinition.Tcp(backend.check().schedule())))
                     .thenAccept(port -> {
                         if (port.failure()
                                 .filter(why -> why.kind().equals(FailureReason.Kind.REFUSED))

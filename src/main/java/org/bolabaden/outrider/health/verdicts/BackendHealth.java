@@ -70,7 +70,7 @@ public record BackendHealth(
 
         /**
          * The backend stays in rotation although enough checks failed: it answers, and this check has never passed, so
-         * the check may be wrong ({@link CheckFailurePolicy}). A check that has passed before never leads to this state.
+         * the check may be wrong ({@link NeverPassedCheckPolicy}). A check that has passed before never leads to this state.
          */
         record Unpassed() implements State {}
 
@@ -146,7 +146,10 @@ public record BackendHealth(
      * @param credit how much a failure of this check counts
      */
     record Rules(
-            RiseFallThresholds thresholds, Optional<FlapDamping> flap, boolean guarded, CheckFailurePolicy credit) {}
+            RiseFallThresholds thresholds,
+            Optional<FlapDamping> flap,
+            boolean guarded,
+            NeverPassedCheckPolicy credit) {}
 
     /**
      * Counts the changes of a backend's verdict.
@@ -219,7 +222,7 @@ public record BackendHealth(
      * @param finished when the check ended
      */
     public BackendHealth after(ProbeResult result, Instant finished, RiseFallThresholds thresholds) {
-        return after(result, finished, new Rules(thresholds, Optional.empty(), false, CheckFailurePolicy.FULL));
+        return after(result, finished, new Rules(thresholds, Optional.empty(), false, NeverPassedCheckPolicy.FULL));
     }
 
     /** Returns the backend's health after one more check, judged by the given rules. */

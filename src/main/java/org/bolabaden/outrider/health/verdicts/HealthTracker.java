@@ -25,7 +25,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -89,7 +89,7 @@ public final class HealthTracker implements ProbeListener, Stage {
     }
 
     /** A check, and the service whose backends it checks. */
-    private record Asked(ServiceName service, Check check) {
+    private record Asked(ServiceName service, HealthCheckDefinition check) {
         static Asked of(Backend backend) {
             return new Asked(backend.id().service(), backend.check());
         }
@@ -175,12 +175,12 @@ public final class HealthTracker implements ProbeListener, Stage {
                 && known.last().filter(failureWeight(backend)::excuses).isPresent();
     }
 
-    private CheckFailurePolicy failureWeight(Backend backend) {
-        return new CheckFailurePolicy(passed.contains(Asked.of(backend)), Optional.of(backend.check()));
+    private NeverPassedCheckPolicy failureWeight(Backend backend) {
+        return new NeverPassedCheckPolicy(passed.contains(Asked.of(backend)), Optional.of(backend.check()));
     }
 
     /** In a hand-written haproxy.cfg, {@code fall} and {@code rise} are the damping that the user has chosen. */
-    private BackendHealth.Rules rules(Backend backend, boolean elsewhere, CheckFailurePolicy weight) {
+    private BackendHealth.Rules rules(Backend backend, boolean elsewhere, NeverPassedCheckPolicy weight) {
         boolean damped = flapWritten || (backend.followed().isEmpty() && !checkedByUsersHaproxy.contains(backend.id()));
         return new BackendHealth.Rules(
                 judgement.thresholds(),
@@ -240,7 +240,7 @@ public final class HealthTracker implements ProbeListener, Stage {
         if (result.passed() && passing.size() < listed.size() && passing.add(id)) {
             passed.add(Asked.of(backend));
         }
-        CheckFailurePolicy weight = result.passed() ? CheckFailurePolicy.FULL : failureWeight(backend);
+        NeverPassedCheckPolicy weight = result.passed() ? NeverPassedCheckPolicy.FULL : failureWeight(backend);
         BackendHealth after = busyWatch.review(
                 backend, before, before.after(result, now, rules(backend, elsewhere, weight)), result, now);
         put(backend, before, after);

@@ -20,7 +20,7 @@ public enum HealthVerdictReason implements LowerCaseEnum {
     ISOLATION,
     /**
      * The verdict concerns a backend that serves or did serve, but whose health check has never passed and so may be
-     * misconfigured: see {@link CheckFailurePolicy}.
+     * misconfigured: see {@link NeverPassedCheckPolicy}.
      */
     NEVER_PASSED,
     /** The backend's node reports that it has no container for it. */

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSettings.IsolationGuard;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -31,7 +31,8 @@ public final class ReachabilityTargets {
     // Any port will do if the gateway refuses closed ports; if it drops such packets, these are the likeliest to be
     // open.
     private static final List<Integer> GATEWAY_PORTS = List.of(53, 80);
-    private static final Check ASKED = new Check.Tcp(new Check.Schedule(Duration.ofSeconds(1), Duration.ofMillis(500)));
+    private static final HealthCheckDefinition ASKED = new HealthCheckDefinition.Tcp(
+            new HealthCheckDefinition.Schedule(Duration.ofSeconds(1), Duration.ofMillis(500)));
     private static final ServiceName SERVICE = new ServiceName("outrider.witness");
 
     private ReachabilityTargets() {}

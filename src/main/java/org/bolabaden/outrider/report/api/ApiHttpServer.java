@@ -22,7 +22,7 @@ import org.bolabaden.outrider.report.api.connections.ConnectionCountLimit;
 import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
 import org.bolabaden.outrider.report.api.connections.SocketFile;
 import org.bolabaden.outrider.report.stages.SidecarComponents;
-import org.bolabaden.outrider.support.internals.ConnectionCountingServer;
+import org.bolabaden.outrider.support.internals.PreTlsConnectionCountingServer;
 import org.bolabaden.outrider.support.internals.UnixSocketServer;
 import org.bolabaden.outrider.support.internals.VertxHttpInternals;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -77,7 +77,7 @@ public class ApiHttpServer implements AutoCloseable {
         }
         // Open the command socket first, so that it exists by the time the port answers.
         socket = stages.settings().commandSocket().flatMap(this::listen);
-        HttpServer opened = new ConnectionCountingServer(
+        HttpServer opened = new PreTlsConnectionCountingServer(
                         vertx, options(api.listen()), new ConnectionCountLimit()::admit)
                 .connectionHandler(connections::opened)
                 .requestHandler(VertxHttpInternals.quarkusRoutes());

@@ -10,7 +10,7 @@ import jakarta.ws.rs.core.Context;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.gone.MissingServices;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.stages.OperatorCommandExecutor;
 import org.bolabaden.outrider.report.stages.SidecarComponents;
@@ -53,7 +53,7 @@ public class GoneResource {
         }
     }
 
-    private static String listed(GoneServices gone) {
+    private static String listed(MissingServices gone) {
         List<ServiceName> names = List.copyOf(gone.down().keySet());
         String first = names.stream().limit(MAX_NAMED).map(ServiceName::value).collect(Collectors.joining(", "));
         return names.isEmpty()

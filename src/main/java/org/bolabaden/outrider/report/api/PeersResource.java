@@ -23,8 +23,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.PeerAdmission;
-import org.bolabaden.outrider.fleet.peers.PeerProbeCountExchange;
 import org.bolabaden.outrider.fleet.peers.PeerReportCollector;
+import org.bolabaden.outrider.fleet.peers.ProbeRequestCountExchange;
 import org.bolabaden.outrider.fleet.peers.auth.AuthenticationInfoHeader;
 import org.bolabaden.outrider.report.api.access.PeerAuthentication;
 import org.bolabaden.outrider.report.api.json.PeerJson;
@@ -94,7 +94,7 @@ public class PeersResource {
         }
         NodeReport own = stages.report();
         visitor.requireMeans(own.node());
-        Optional.ofNullable(request.getHeader(PeerProbeCountExchange.HEADER))
+        Optional.ofNullable(request.getHeader(ProbeRequestCountExchange.HEADER))
                 .ifPresent(stages.peers().checkNotices()::heard);
         Written now = written(Optional.ofNullable(request.getHeader(PeerReportCollector.ABOUT))
                 .map(this::heardOf)
@@ -144,6 +144,6 @@ public class PeersResource {
     }
 
     private static String tag(byte[] bytes, NodeReport view) {
-        return PeerLongPolls.tag(UUID.nameUUIDFromBytes(bytes).toString(), view);
+        return PeerRouteLongPollHandler.tag(UUID.nameUUIDFromBytes(bytes).toString(), view);
     }
 }

@@ -54,9 +54,10 @@ class RequestSecurityFilter {
     private final ApiHttpServer listener;
     private final CallerResolver callers;
     private final ReadAccess readers;
-    private final PeerLongPolls peers;
+    private final PeerRouteLongPollHandler peers;
 
-    RequestSecurityFilter(ApiHttpServer listener, CallerResolver callers, ReadAccess readers, PeerLongPolls peers) {
+    RequestSecurityFilter(
+            ApiHttpServer listener, CallerResolver callers, ReadAccess readers, PeerRouteLongPollHandler peers) {
         this.readers = readers;
         this.peers = peers;
         this.callers = callers;

@@ -59,7 +59,7 @@ public final class HistoryRecordingStage implements Stage {
     private final RotatingJsonLog journal;
     private final EventHistory events;
     private final UptimeTracker uptimes;
-    private final DryRunHistory observations;
+    private final DryRunObservationStore observations;
     private final LatencyWeightSeries series = new LatencyWeightSeries();
     private final Map<String, Instant> down;
     private final ReentrantLock writing = new ReentrantLock();
@@ -115,7 +115,7 @@ public final class HistoryRecordingStage implements Stage {
         disk = new FailureReportingStateWriter(log, "a restart would lose recent incidents and uptime");
         journal = new RotatingJsonLog(directory.resolve("incidents.jsonl"), INCIDENT_BYTES);
         events = new EventHistory(directory.resolve("events.jsonl"), log, new EventJson(node));
-        observations = new DryRunHistory(directory, observer);
+        observations = new DryRunObservationStore(directory, observer);
         uptimes = new UptimeTracker(new UptimeFiles(directory, damaged));
         written = SavedOpenIncidents.read(directory.resolve(OPEN), damaged);
         uptimeWritten = clock.instant();

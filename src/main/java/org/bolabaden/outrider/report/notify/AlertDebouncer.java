@@ -21,10 +21,10 @@ final class AlertDebouncer {
     // A new process needs this long to find a lasting fault again, such as a peer that does not answer.
     private static final Duration SETTLING = Duration.ofSeconds(30);
 
-    private final Map<FaultKey, AlertInstance> inherited = new LinkedHashMap<>();
+    private final Map<FaultDedupKey, AlertInstance> inherited = new LinkedHashMap<>();
     private Instant settled = Instant.MIN;
-    private final Map<FaultKey, DebouncedAlert> seen = new LinkedHashMap<>();
-    private final Map<FaultKey, Instant> endedAt = new HashMap<>();
+    private final Map<FaultDedupKey, DebouncedAlert> seen = new LinkedHashMap<>();
+    private final Map<FaultDedupKey, Instant> endedAt = new HashMap<>();
 
     /** Records the alarms that are wanted, and returns those whose cause has lasted long enough. */
     List<DebouncedAlert> lasting(FiringAlerts alarms, Predicate<AlertInstance> wanted, AlertDelay delay, Instant now) {
@@ -50,11 +50,11 @@ final class AlertDebouncer {
     }
 
     /** Takes the ends that the verdict shows now, and returns those that have held, each with the time at which it began. */
-    Map<FaultKey, FaultNotificationState.End> lastingEnds(
-            Map<FaultKey, FaultNotificationState.End> ends, AlertDelay delay, Instant now) {
+    Map<FaultDedupKey, FaultNotificationState.End> lastingEnds(
+            Map<FaultDedupKey, FaultNotificationState.End> ends, AlertDelay delay, Instant now) {
         endedAt.keySet().retainAll(ends.keySet());
         endedAt.values().removeIf(now::isBefore);
-        Map<FaultKey, FaultNotificationState.End> held = new HashMap<>();
+        Map<FaultDedupKey, FaultNotificationState.End> held = new HashMap<>();
         ends.forEach((key, end) -> {
             Instant at = endedAt.computeIfAbsent(key, _ -> now);
             if (!now.isBefore(at.plus(delay.untilRecovery()))) {
@@ -72,7 +72,7 @@ final class AlertDebouncer {
     }
 
     /** Returns each alarm of the previous process that this one has not found again, once. */
-    List<AlertInstance> notFoundAgain(Predicate<FaultKey> told, Instant now) {
+    List<AlertInstance> notFoundAgain(Predicate<FaultDedupKey> told, Instant now) {
         inherited.keySet().removeIf(told);
         List<AlertInstance> gone = now.isBefore(settled)
                 ? List.of()

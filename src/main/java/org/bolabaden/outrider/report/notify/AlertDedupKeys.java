@@ -12,12 +12,12 @@ import org.bolabaden.outrider.support.observe.Event;
 record AlertDedupKeys(String node) {
     private static final int HASH_BYTES = 8;
 
-    String of(FaultKey key, FaultNotificationState notice) {
+    String of(FaultDedupKey key, FaultNotificationState notice) {
         return hash(key, notice.alarm().map(this::place).orElseGet(() -> place(key, notice.event())));
     }
 
     /** Two one-off events are the same only if they report the same change. */
-    String ofNews(FaultKey key, FaultNotificationState notice) {
+    String ofNews(FaultDedupKey key, FaultNotificationState notice) {
         return hash(
                 "news",
                 of(key, notice),
@@ -27,11 +27,11 @@ record AlertDedupKeys(String node) {
 
     /** Returns the name under which the peers report that this node is down. */
     String ofOwnOutage() {
-        return hash(FaultKey.ofNodeOutage(node), "");
+        return hash(FaultDedupKey.ofNodeOutage(node), "");
     }
 
     /** The problems that one message reports of one cause are one incident. */
-    String ofIncident(FaultKey key, FaultNotificationState notice, Instant sent) {
+    String ofIncident(FaultDedupKey key, FaultNotificationState notice, Instant sent) {
         return hash(
                 node, sent.toString(), notice.alarm().map(AlertInstance::root).orElseGet(() -> of(key, notice)));
     }
@@ -47,14 +47,14 @@ record AlertDedupKeys(String node) {
         return cause.kind() == CauseKind.REGISTRY ? cause.why() : node;
     }
 
-    private String place(FaultKey key, Event event) {
+    private String place(FaultDedupKey key, Event event) {
         if (key.isOf(NotifiableFaultKind.REGISTRY)) {
             return event.reason().orElse(node);
         }
         return event.service().or(event::backend).isPresent() && !key.isOf(NotifiableFaultKind.RECEIVER) ? "" : node;
     }
 
-    private static String hash(FaultKey key, String place) {
+    private static String hash(FaultDedupKey key, String place) {
         return hash(key.kind(), key.service().orElse(""), key.backend().orElse(""), place);
     }
 

@@ -44,8 +44,8 @@ public record AlertInstance(AlertType type, String subject, Cause cause) {
         return OF_A_NODE.contains(cause.kind()) ? cause.about().node() : Optional.empty();
     }
 
-    FaultKey key() {
-        return new FaultKey(type.word(), service(), Optional.of(subject));
+    FaultDedupKey key() {
+        return new FaultDedupKey(type.word(), service(), Optional.of(subject));
     }
 
     Optional<String> service() {

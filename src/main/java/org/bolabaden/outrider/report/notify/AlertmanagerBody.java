@@ -29,26 +29,26 @@ public final class AlertmanagerBody {
      *
      * @param repeatAfter how often an open problem is sent again; zero for never
      */
-    public static String of(Message message, Duration repeatAfter) {
+    public static String of(NotificationMessage message, Duration repeatAfter) {
         ArrayNode alerts = JsonNodeFactory.instance.arrayNode();
         if (message.test()) {
             add(
                     alerts,
                     message,
-                    new MessageLine(
-                            MessageLine.Kind.NEWS,
+                    new NotificationLine(
+                            NotificationLine.Kind.NEWS,
                             Event.Level.INFO,
                             "test",
                             Optional.empty(),
                             Optional.empty(),
-                            MessageText.lines(message).getFirst(),
+                            NotificationTextFormatter.lines(message).getFirst(),
                             message.at(),
                             Optional.empty(),
                             1),
                     Event.Level.INFO,
                     NEWS);
         }
-        for (MessageLine line : message.items()) {
+        for (NotificationLine line : message.items()) {
             switch (line.kind()) {
                 case BAD, STILL ->
                     add(
@@ -68,9 +68,10 @@ public final class AlertmanagerBody {
         return alerts.toString();
     }
 
-    private static void add(ArrayNode alerts, Message message, MessageLine line, Event.Level level, Duration lasts) {
+    private static void add(
+            ArrayNode alerts, NotificationMessage message, NotificationLine line, Event.Level level, Duration lasts) {
         // Alertmanager identifies an alert by its labels, so they must stay the same while a problem's events change.
-        FaultKey key = FaultKey.of(new Event(
+        FaultDedupKey key = FaultDedupKey.of(new Event(
                 level,
                 line.event(),
                 line.service(),

@@ -25,30 +25,32 @@ public final class DiscordBody {
     private DiscordBody() {}
 
     /** Returns the request body for Discord. No user is mentioned, whatever a name contains. */
-    public static String of(Message message) {
+    public static String of(NotificationMessage message) {
         ObjectNode body = JsonNodeFactory.instance
                 .objectNode()
                 .put("username", "Outrider")
                 .put(
                         "content",
-                        MessageText.shortened("**" + escaped(MessageText.title(message)) + "**", LONGEST_CONTENT));
+                        NotificationTextFormatter.shortened(
+                                "**" + escaped(NotificationTextFormatter.title(message)) + "**", LONGEST_CONTENT));
         body.putObject("allowed_mentions").putArray("parse");
         ArrayNode embeds = body.putArray("embeds");
-        List<String> lines = MessageText.lines(message);
-        List<MessageLine> shown = MessageText.shown(message);
+        List<String> lines = NotificationTextFormatter.lines(message);
+        List<NotificationLine> shown = NotificationTextFormatter.shown(message);
         List<String> bad = new ArrayList<>();
         List<String> over = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
-            boolean trouble = !message.test() && Message.isTrouble(shown.get(i).kind());
+            boolean trouble = !message.test()
+                    && NotificationMessage.isTrouble(shown.get(i).kind());
             (trouble ? bad : over).add(escaped(lines.get(i)));
         }
         add(embeds, bad, BAD_ROOM, colour(message));
         add(embeds, over, OVER_ROOM, GREEN);
-        add(embeds, MessageText.remarks(message), REMARKS_ROOM, GREY);
+        add(embeds, NotificationTextFormatter.remarks(message), REMARKS_ROOM, GREY);
         return body.toString();
     }
 
-    private static int colour(Message message) {
+    private static int colour(NotificationMessage message) {
         return switch (message.level()) {
             case ERROR -> RED;
             case WARN -> AMBER;
@@ -59,7 +61,7 @@ public final class DiscordBody {
     private static void add(ArrayNode embeds, List<String> lines, int room, int colour) {
         if (!lines.isEmpty()) {
             embeds.addObject()
-                    .put("description", MessageText.fitting(lines, room))
+                    .put("description", NotificationTextFormatter.fitting(lines, room))
                     .put("color", colour);
         }
     }

@@ -25,7 +25,7 @@ final class EventDebouncer {
             "route_lost",
             "route_contested");
 
-    private final Map<FaultKey, FaultNotificationState> waiting = new LinkedHashMap<>();
+    private final Map<FaultDedupKey, FaultNotificationState> waiting = new LinkedHashMap<>();
     private RedeployAlertSuppression grace = RedeployAlertSuppression.NONE;
 
     /** Returns true if the event, which opens a problem, has to wait. */
@@ -37,7 +37,8 @@ final class EventDebouncer {
         if (!rules.delay().isSet() && !ofUpdate) {
             return false;
         }
-        waiting.merge(FaultKey.of(event), FaultNotificationState.open(event, at), (known, _) -> known.goesOn(event));
+        waiting.merge(
+                FaultDedupKey.of(event), FaultNotificationState.open(event, at), (known, _) -> known.goesOn(event));
         return true;
     }
 
@@ -45,11 +46,11 @@ final class EventDebouncer {
     void endBy(Event event) {
         if (endsACopy(event)) {
             drop(key -> key.service().equals(event.service()) && key.backend().equals(event.backend()));
-        } else if (FaultKey.role(event) == AlertTransition.FORGETS) {
+        } else if (FaultDedupKey.role(event) == AlertTransition.FORGETS) {
             drop(key -> key.service().equals(event.service()));
-        } else if (FaultKey.role(event) == AlertTransition.CLOSES
-                || FaultKey.role(event) == AlertTransition.CLOSES_WITH_NEWS) {
-            waiting.remove(FaultKey.of(event));
+        } else if (FaultDedupKey.role(event) == AlertTransition.CLOSES
+                || FaultDedupKey.role(event) == AlertTransition.CLOSES_WITH_NEWS) {
+            waiting.remove(FaultDedupKey.of(event));
         }
     }
 
@@ -57,7 +58,7 @@ final class EventDebouncer {
         return event.name().equals("backend_absent");
     }
 
-    void drop(Predicate<FaultKey> ended) {
+    void drop(Predicate<FaultDedupKey> ended) {
         waiting.keySet().removeIf(ended);
     }
 
@@ -68,7 +69,7 @@ final class EventDebouncer {
                 .filter(notice ->
                         !ready(notice, delay).isAfter(now) || notice.since().isAfter(now))
                 .toList();
-        due.forEach(notice -> waiting.remove(FaultKey.of(notice.event())));
+        due.forEach(notice -> waiting.remove(FaultDedupKey.of(notice.event())));
         return due;
     }
 

@@ -79,8 +79,8 @@ record FaultNotificationState(
         return told.isEmpty() || worse || end.isPresent();
     }
 
-    MessageLine item(MessageLine.Kind kind, int times) {
-        return new MessageLine(
+    NotificationLine item(NotificationLine.Kind kind, int times) {
+        return new NotificationLine(
                 kind,
                 event.level(),
                 event.name(),

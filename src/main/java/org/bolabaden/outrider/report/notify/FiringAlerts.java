@@ -27,7 +27,7 @@ public final class FiringAlerts {
     private final Verdict verdict;
     private final Predicate<String> muted;
     private final Set<String> crashed;
-    private final Map<FaultKey, AlertInstance> raised = new LinkedHashMap<>();
+    private final Map<FaultDedupKey, AlertInstance> raised = new LinkedHashMap<>();
     private final Set<String> downServices = new HashSet<>();
     private final Set<String> downNodes = new HashSet<>();
     private final Set<String> causes = new HashSet<>();
@@ -139,7 +139,7 @@ public final class FiringAlerts {
         return grace().covers(alarm.cause()) ? RedeployAlertSuppression.LONGEST : alarm.patience();
     }
 
-    Map<FaultKey, AlertInstance> raised() {
+    Map<FaultDedupKey, AlertInstance> raised() {
         return Collections.unmodifiableMap(raised);
     }
 

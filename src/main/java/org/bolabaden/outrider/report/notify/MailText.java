@@ -14,11 +14,15 @@ public record MailText(String subject, String body) {
     private static final int LONGEST_BODY = 100_000;
 
     /** Formats a message as an email. */
-    public static MailText of(Message message) {
-        List<String> lines = Stream.concat(MessageText.lines(message).stream(), MessageText.remarks(message).stream())
+    public static MailText of(NotificationMessage message) {
+        List<String> lines = Stream.concat(
+                        NotificationTextFormatter.lines(message).stream(),
+                        NotificationTextFormatter.remarks(message).stream())
                 .toList();
         return new MailText(
-                "[outrider] " + MessageText.shortened(MessageText.title(message), LONGEST_SUBJECT),
-                MessageText.fitting(lines, LONGEST_BODY) + "\n");
+                "[outrider] "
+                        + NotificationTextFormatter.shortened(
+                                NotificationTextFormatter.title(message), LONGEST_SUBJECT),
+                NotificationTextFormatter.fitting(lines, LONGEST_BODY) + "\n");
     }
 }

@@ -141,12 +141,13 @@ record NotifiableFaultKind(String name, Scope scope, List<String> opens, List<St
     }
 
     /** Returns the key of the fault that an event of this kind concerns. */
-    FaultKey subject(Event event) {
+    FaultDedupKey subject(Event event) {
         return switch (scope) {
-            case NODE -> new FaultKey(name, Optional.empty(), Optional.empty());
-            case SERVICE -> new FaultKey(name, event.service(), Optional.empty());
-            case BACKEND -> new FaultKey(name, event.service(), event.backend());
-            case OUTPUT -> new FaultKey(name, Optional.empty(), event.reason().map(NotifiableFaultKind::file));
+            case NODE -> new FaultDedupKey(name, Optional.empty(), Optional.empty());
+            case SERVICE -> new FaultDedupKey(name, event.service(), Optional.empty());
+            case BACKEND -> new FaultDedupKey(name, event.service(), event.backend());
+            case OUTPUT ->
+                new FaultDedupKey(name, Optional.empty(), event.reason().map(NotifiableFaultKind::file));
         };
     }
 

@@ -31,10 +31,10 @@ import org.bolabaden.outrider.support.observe.Event;
  *       no message, only a line in the next one within an hour. The third time, it does cause a message.
  *   <li>A reported fault that ends and returns before its end was reported counts as unchanged.
  *   <li>An open fault is reported again after {@code repeat_after}.
- *   <li>A message beyond the {@link MessageRateLimit} waits, and then sums up what has happened. A site or node that is
+ *   <li>A message beyond the {@link NotificationRateLimit} waits, and then sums up what has happened. A site or node that is
  *       down does not wait. Its end does, so that one which comes and goes cannot flood the receiver.
  *   <li>While a site is down, no event reports that a fault of it is over.
- *   <li>What a peer has delivered to the same people counts as told: see {@link FleetDeliveryHistory}.
+ *   <li>What a peer has delivered to the same people counts as told: see {@link FleetNotificationDeduplicator}.
  * </ul>
  */
 public final class NotificationTracker {
@@ -46,22 +46,22 @@ public final class NotificationTracker {
             Set.of("traefik_down", "haproxy_down", "isolated", AlertType.UNCLEAN_STOP.word());
 
     private final String node;
-    private final Map<FaultKey, FaultNotificationState> notices = new LinkedHashMap<>();
+    private final Map<FaultDedupKey, FaultNotificationState> notices = new LinkedHashMap<>();
     private final PendingOneOffNotifications past = new PendingOneOffNotifications();
     private final AlertDebouncer waiting = new AlertDebouncer();
     private final EventDebouncer waitingEvents = new EventDebouncer();
-    private FleetDeliveryHistory deliveries;
-    private Set<FaultKey> unfinished = Set.of();
+    private FleetNotificationDeduplicator deliveries;
+    private Set<FaultDedupKey> unfinished = Set.of();
     private ReceiverEventFilter rules;
-    private MessageRateLimit allowance;
+    private NotificationRateLimit allowance;
     private Optional<Instant> waitingSince = Optional.empty();
 
     /** Creates the tracker for a receiver that has been told nothing yet. */
     public NotificationTracker(String node, ReceiverEventFilter rules, Instant now) {
         this.node = node;
         this.rules = rules;
-        this.deliveries = new FleetDeliveryHistory(node);
-        this.allowance = MessageRateLimit.full(rules.pace().mostPerHour(), now);
+        this.deliveries = new FleetNotificationDeduplicator(node);
+        this.allowance = NotificationRateLimit.full(rules.pace().mostPerHour(), now);
     }
 
     /** Applies changed rules for the receiver. What it has been told is still remembered. */
@@ -75,15 +75,15 @@ public final class NotificationTracker {
             return;
         }
         waitingEvents.endBy(event);
-        switch (FaultKey.role(event)) {
+        switch (FaultDedupKey.role(event)) {
             case OPENS -> {
-                if (notices.containsKey(FaultKey.of(event)) || !waitingEvents.holds(event, rules, at)) {
+                if (notices.containsKey(FaultDedupKey.of(event)) || !waitingEvents.holds(event, rules, at)) {
                     opens(event, at);
                 }
             }
-            case CLOSES -> closes(FaultKey.of(event), at, event.reason());
+            case CLOSES -> closes(FaultDedupKey.of(event), at, event.reason());
             case CLOSES_WITH_NEWS, NEWS -> {
-                if (!closes(FaultKey.of(event), at, event.reason()) && rules.isTold(event)) {
+                if (!closes(FaultDedupKey.of(event), at, event.reason()) && rules.isTold(event)) {
                     past.addNews(event, at);
                 }
             }
@@ -124,12 +124,12 @@ public final class NotificationTracker {
     }
 
     private void followEnds(FiringAlerts alarms, Instant now) {
-        Map<FaultKey, FaultNotificationState.End> shown = new HashMap<>();
+        Map<FaultDedupKey, FaultNotificationState.End> shown = new HashMap<>();
         notices.forEach((key, notice) -> notice.alarm()
                 .filter(_ -> !alarms.raised().containsKey(key))
                 .flatMap(alarm -> alarms.endOf(alarm, now))
                 .ifPresent(end -> shown.put(key, end)));
-        Map<FaultKey, FaultNotificationState.End> held = waiting.lastingEnds(shown, rules.delay(), now);
+        Map<FaultDedupKey, FaultNotificationState.End> held = waiting.lastingEnds(shown, rules.delay(), now);
         for (FaultNotificationState notice : List.copyOf(notices.values())) {
             notice.alarm().ifPresent(alarm -> {
                 Optional<FaultNotificationState.End> end = Optional.ofNullable(held.get(alarm.key()));
@@ -146,10 +146,10 @@ public final class NotificationTracker {
 
     /** The message that this node's proxy is down has said that its visitors get nothing. */
     private boolean isKnownSymptom(AlertInstance alarm) {
-        return rules.skipsSymptoms() && alarm.isSiteBehindProxyOf(node) && wasTold(FaultKey.ofNodeOutage(node));
+        return rules.skipsSymptoms() && alarm.isSiteBehindProxyOf(node) && wasTold(FaultDedupKey.ofNodeOutage(node));
     }
 
-    private boolean wasTold(FaultKey key) {
+    private boolean wasTold(FaultDedupKey key) {
         FaultNotificationState notice = notices.get(key);
         return notice != null && notice.told().isPresent();
     }
@@ -179,7 +179,7 @@ public final class NotificationTracker {
 
     /** Stops telling the peers of earlier messages, because the receiver is now another place. */
     public void moved() {
-        deliveries = new FleetDeliveryHistory(node);
+        deliveries = new FleetNotificationDeduplicator(node);
     }
 
     /** Returns true if no fault is open and nothing is to be sent. */
@@ -238,12 +238,12 @@ public final class NotificationTracker {
     }
 
     /** Returns true if the key's service is down, as the receiver knows or is about to learn. */
-    private boolean isDown(FaultKey subject) {
-        FaultNotificationState outage = notices.get(FaultKey.ofOutage(subject.service()));
-        return outage != null && (!outage.isOver() || unfinished.contains(FaultKey.ofOutage(subject.service())));
+    private boolean isDown(FaultDedupKey subject) {
+        FaultNotificationState outage = notices.get(FaultDedupKey.ofOutage(subject.service()));
+        return outage != null && (!outage.isOver() || unfinished.contains(FaultDedupKey.ofOutage(subject.service())));
     }
 
-    private boolean endsLater(FaultKey subject, FaultNotificationState notice) {
+    private boolean endsLater(FaultDedupKey subject, FaultNotificationState notice) {
         return notice.isOver() && (isDown(subject) || unfinished.contains(subject));
     }
 
@@ -268,10 +268,10 @@ public final class NotificationTracker {
      * @param listed tests whether a service, one of its backends, a rendered file or a receiver is still configured
      */
     public void retain(Predicate<Listed> listed, Instant at) {
-        Predicate<FaultKey> unlisted =
+        Predicate<FaultDedupKey> unlisted =
                 subject -> subject.isListed() && !listed.test(new Listed(subject.service(), subject.backend()));
         waitingEvents.drop(unlisted);
-        List<FaultKey> gone = notices.entrySet().stream()
+        List<FaultDedupKey> gone = notices.entrySet().stream()
                 .filter(one -> one.getValue().alarm().isEmpty())
                 .map(Map.Entry::getKey)
                 .filter(unlisted)
@@ -287,7 +287,7 @@ public final class NotificationTracker {
     public record Listed(Optional<String> service, Optional<String> backend) {}
 
     private void opens(Event event, Instant at) {
-        FaultKey subject = FaultKey.of(event);
+        FaultDedupKey subject = FaultDedupKey.of(event);
         FaultNotificationState known = notices.get(subject);
         if (known != null) {
             notices.put(subject, known.goesOn(event));
@@ -299,7 +299,7 @@ public final class NotificationTracker {
     }
 
     /** Ends a fault. Returns whether there was one that the receiver was told of, or would have been. */
-    private boolean closes(FaultKey subject, Instant at, Optional<String> reason) {
+    private boolean closes(FaultDedupKey subject, Instant at, Optional<String> reason) {
         FaultNotificationState known = notices.get(subject);
         if (known == null) {
             return false;
@@ -316,7 +316,7 @@ public final class NotificationTracker {
 
     /** Ends all faults of the event's service. One that the receiver was not told of leaves no trace. */
     private void forgets(Event event, Instant at) {
-        Predicate<FaultKey> ofService = subject -> subject.service().equals(event.service());
+        Predicate<FaultDedupKey> ofService = subject -> subject.service().equals(event.service());
         past.dropBriefs(ofService);
         notices.entrySet()
                 .removeIf(one ->
@@ -325,7 +325,7 @@ public final class NotificationTracker {
                 (subject, notice) -> ofService.test(subject) ? notice.forgotten(at, event.reason()) : notice);
     }
 
-    private void brief(FaultKey subject, FaultNotificationState over, Instant at) {
+    private void brief(FaultDedupKey subject, FaultNotificationState over, Instant at) {
         if (!isDown(subject)) {
             past.addBrief(subject, over, at);
         }
@@ -376,38 +376,38 @@ public final class NotificationTracker {
     }
 
     /** Returns the message to send now. It counts as delivered only once {@link #told} is called. */
-    public Message message(Instant now) {
+    public NotificationMessage message(Instant now) {
         int open = (int)
                 notices.values().stream().filter(notice -> !notice.isOver()).count();
         if (takesOnlyOutages(now)) {
-            List<MessageLine> outages = notices.values().stream()
+            List<NotificationLine> outages = notices.values().stream()
                     .filter(FaultNotificationState::isNewOutage)
-                    .map(notice -> notice.item(MessageLine.Kind.BAD, 1))
+                    .map(notice -> notice.item(NotificationLine.Kind.BAD, 1))
                     .toList();
-            return new Message(node, now, outages, open, 0, Optional.empty(), false);
+            return new NotificationMessage(node, now, outages, open, 0, Optional.empty(), false);
         }
-        List<MessageLine> items = new ArrayList<>();
+        List<NotificationLine> items = new ArrayList<>();
         notices.forEach((subject, notice) -> {
             if (!endsLater(subject, notice)) {
                 item(notice, now).ifPresent(items::add);
             }
         });
         items.addAll(past.items(now));
-        return new Message(node, now, items, open, past.missed(), heldBack(now), false);
+        return new NotificationMessage(node, now, items, open, past.missed(), heldBack(now), false);
     }
 
-    private Optional<MessageLine> item(FaultNotificationState notice, Instant now) {
+    private Optional<NotificationLine> item(FaultNotificationState notice, Instant now) {
         if (notice.isOver()) {
-            return Optional.of(
-                    notice.item(notice.isForgotten() ? MessageLine.Kind.FORGOTTEN : MessageLine.Kind.OVER, 1));
+            return Optional.of(notice.item(
+                    notice.isForgotten() ? NotificationLine.Kind.FORGOTTEN : NotificationLine.Kind.OVER, 1));
         }
         if (notice.isUntold()) {
-            return Optional.of(notice.item(MessageLine.Kind.BAD, 1));
+            return Optional.of(notice.item(NotificationLine.Kind.BAD, 1));
         }
         Duration after = rules.pace().repeatAfter();
         return notice.told()
                 .filter(told -> !after.isZero() && !now.isBefore(told.plus(after)))
-                .map(told -> notice.item(MessageLine.Kind.STILL, 1));
+                .map(told -> notice.item(NotificationLine.Kind.STILL, 1));
     }
 
     private Optional<Duration> heldBack(Instant now) {
@@ -418,7 +418,7 @@ public final class NotificationTracker {
     }
 
     /** Records that the message was delivered. */
-    public void told(Message message) {
+    public void told(NotificationMessage message) {
         Instant now = message.at();
         if (takesOnlyOutages(now)) {
             notices.replaceAll((subject, notice) -> notice.isNewOutage() ? sent(subject, notice, now) : notice);
@@ -433,7 +433,7 @@ public final class NotificationTracker {
         allowance = allowance.spent(now, rules.pace().mostPerHour());
     }
 
-    private FaultNotificationState sent(FaultKey subject, FaultNotificationState notice, Instant now) {
+    private FaultNotificationState sent(FaultDedupKey subject, FaultNotificationState notice, Instant now) {
         deliveries.sent(subject, notice, now);
         return notice.toldAt(now);
     }

@@ -25,11 +25,13 @@ public final class NtfyBody {
      *
      * @param topic the topic's name
      */
-    public static String of(Message message, Ntfy how, String topic) {
+    public static String of(NotificationMessage message, Ntfy how, String topic) {
         ObjectNode body = JsonNodeFactory.instance
                 .objectNode()
                 .put("topic", topic)
-                .put("title", MessageText.shortened(MessageText.title(message), LONGEST_TITLE))
+                .put(
+                        "title",
+                        NotificationTextFormatter.shortened(NotificationTextFormatter.title(message), LONGEST_TITLE))
                 .put("message", text(message))
                 .put("priority", priority(message, how));
         ArrayNode tags = body.putArray("tags");
@@ -38,7 +40,7 @@ public final class NtfyBody {
         return body.toString();
     }
 
-    private static int priority(Message message, Ntfy how) {
+    private static int priority(NotificationMessage message, Ntfy how) {
         return switch (message.level()) {
             case INFO -> USUAL;
             case WARN -> how.priority().orElse(HIGH);
@@ -55,13 +57,13 @@ public final class NtfyBody {
     }
 
     /** Shortens the text until it fits ntfy's limit, which counts bytes; a character takes up to four. */
-    private static String text(Message message) {
+    private static String text(NotificationMessage message) {
 
         int most = MAX_BYTES;
-        String text = MessageText.body(message, most);
+        String text = NotificationTextFormatter.body(message, most);
         while (text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
             most = most * 9 / 10;
-            text = MessageText.body(message, most);
+            text = NotificationTextFormatter.body(message, most);
         }
         return text;
     }

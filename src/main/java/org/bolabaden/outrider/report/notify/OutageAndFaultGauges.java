@@ -7,13 +7,13 @@ import org.bolabaden.outrider.report.verdict.LatestVerdict;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.AlertType;
-import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
+import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 
 /** The verdict as gauges, with the levels that messages have. Nothing has a series while all is well. */
 public final class OutageAndFaultGauges {
     private OutageAndFaultGauges() {}
 
-    public static void register(LatestVerdict verdict, DynamicSeriesMeters meters) {
+    public static void register(LatestVerdict verdict, DynamicLabelMeters meters) {
         meters.gauges(
                 "outrider.service.down",
                 "1 while 'outrider status' reports the service as down, or the service is flapping.",

@@ -18,8 +18,8 @@ final class PendingOneOffNotifications {
     // Events beyond this limit are only counted.
     private static final int MAX = 200;
 
-    private final Map<FaultKey, Counted> news = new LinkedHashMap<>();
-    private final Map<FaultKey, Counted> briefs = new LinkedHashMap<>();
+    private final Map<FaultDedupKey, Counted> news = new LinkedHashMap<>();
+    private final Map<FaultDedupKey, Counted> briefs = new LinkedHashMap<>();
     private long missed;
 
     /**
@@ -36,13 +36,13 @@ final class PendingOneOffNotifications {
             return times < BRIEF_TIMES_TO_TELL && !notice.since().isAfter(now.minus(BRIEF_KEPT));
         }
 
-        MessageLine item(MessageLine.Kind kind) {
+        NotificationLine item(NotificationLine.Kind kind) {
             return notice.item(kind, times);
         }
     }
 
     void addNews(Event event, Instant at) {
-        FaultKey subject = FaultKey.of(event);
+        FaultDedupKey subject = FaultDedupKey.of(event);
         if (news.containsKey(subject) || news.size() < MAX) {
             news.merge(subject, new Counted(FaultNotificationState.open(event, at), 1), Counted::again);
         } else {
@@ -50,7 +50,7 @@ final class PendingOneOffNotifications {
         }
     }
 
-    void addBrief(FaultKey subject, FaultNotificationState over, Instant at) {
+    void addBrief(FaultDedupKey subject, FaultNotificationState over, Instant at) {
         briefs.values().removeIf(brief -> brief.isForgotten(at));
         if (briefs.containsKey(subject) || briefs.size() < MAX) {
             briefs.merge(subject, new Counted(over, 1), Counted::again);
@@ -65,14 +65,14 @@ final class PendingOneOffNotifications {
         return missed;
     }
 
-    void drop(BiPredicate<FaultKey, FaultNotificationState> needless) {
+    void drop(BiPredicate<FaultDedupKey, FaultNotificationState> needless) {
         List.of(news, briefs)
                 .forEach(all -> all.entrySet()
                         .removeIf(one ->
                                 needless.test(one.getKey(), one.getValue().notice())));
     }
 
-    void dropBriefs(Predicate<FaultKey> needless) {
+    void dropBriefs(Predicate<FaultDedupKey> needless) {
         briefs.keySet().removeIf(needless);
     }
 
@@ -82,17 +82,17 @@ final class PendingOneOffNotifications {
                 || briefs.values().stream().anyMatch(brief -> brief.times() >= BRIEF_TIMES_TO_TELL);
     }
 
-    List<MessageLine> items(Instant now) {
+    List<NotificationLine> items(Instant now) {
         return Stream.concat(
-                        news.values().stream().map(counted -> counted.item(MessageLine.Kind.NEWS)),
+                        news.values().stream().map(counted -> counted.item(NotificationLine.Kind.NEWS)),
                         briefs.values().stream()
                                 .filter(brief -> !brief.isForgotten(now))
-                                .map(brief -> brief.item(MessageLine.Kind.BRIEF)))
+                                .map(brief -> brief.item(NotificationLine.Kind.BRIEF)))
                 .toList();
     }
 
     /** Hands each to the consumer, and forgets them all. */
-    void told(BiConsumer<FaultKey, FaultNotificationState> sent) {
+    void told(BiConsumer<FaultDedupKey, FaultNotificationState> sent) {
         List.of(news, briefs).forEach(all -> all.forEach((subject, one) -> sent.accept(subject, one.notice())));
         news.clear();
         briefs.clear();

@@ -16,14 +16,14 @@ public final class PlainTextBodies {
 
     private PlainTextBodies() {}
 
-    public static String telegram(Message message, String chat) {
+    public static String telegram(NotificationMessage message, String chat) {
         ObjectNode body = object().put("chat_id", chat).put("text", whole(message));
         body.putObject("link_preview_options").put("is_disabled", true);
         return body.toString();
     }
 
     /** Returns the body for Gotify, whose app makes a sound from priority 4 and pops up from priority 8. */
-    public static String gotify(Message message) {
+    public static String gotify(NotificationMessage message) {
         return object().put("title", title(message))
                 .put("message", text(message))
                 .put(
@@ -40,13 +40,13 @@ public final class PlainTextBodies {
      * Returns the body for Mattermost, as a code block so that no user is mentioned. No line of a message begins with a
      * backtick.
      */
-    public static String mattermost(Message message) {
+    public static String mattermost(NotificationMessage message) {
         return object().put("username", "Outrider")
                 .put("text", "```\n" + whole(message) + "\n```")
                 .toString();
     }
 
-    public static String apprise(Message message) {
+    public static String apprise(NotificationMessage message) {
         return object().put("title", title(message))
                 .put("body", text(message))
                 .put("format", "text")
@@ -61,14 +61,14 @@ public final class PlainTextBodies {
     }
 
     /** Returns the body for Matrix, as {@code m.text} because {@code m.notice} makes no phone ring. */
-    public static String matrix(Message message) {
+    public static String matrix(NotificationMessage message) {
         ObjectNode body = object().put("msgtype", "m.text").put("body", whole(message));
         body.putObject("m.mentions");
         return body.toString();
     }
 
     /** Returns the body for Teams: an Adaptive Card of text runs, which do not interpret Markdown. */
-    public static String teams(Message message) {
+    public static String teams(NotificationMessage message) {
         ObjectNode body = object().put("type", "message");
         ArrayNode blocks = body.putArray("attachments")
                 .addObject()
@@ -95,15 +95,15 @@ public final class PlainTextBodies {
         return JsonNodeFactory.instance.objectNode();
     }
 
-    private static String title(Message message) {
-        return MessageText.shortened(MessageText.title(message), LONGEST_TITLE);
+    private static String title(NotificationMessage message) {
+        return NotificationTextFormatter.shortened(NotificationTextFormatter.title(message), LONGEST_TITLE);
     }
 
-    private static String text(Message message) {
-        return MessageText.body(message, ROOM);
+    private static String text(NotificationMessage message) {
+        return NotificationTextFormatter.body(message, ROOM);
     }
 
-    private static String whole(Message message) {
+    private static String whole(NotificationMessage message) {
         return title(message) + "\n" + text(message);
     }
 }

@@ -69,7 +69,7 @@ public record ReceiverEventFilter(
         if (concernsThisReceiver(event)) {
             return false;
         }
-        return switch (FaultKey.role(event)) {
+        return switch (FaultDedupKey.role(event)) {
             case CLOSES, CLOSES_WITH_NEWS, FORGETS -> true;
             case OPENS, NEWS -> isTold(event) || EventDebouncer.endsACopy(event);
         };
@@ -90,7 +90,7 @@ public record ReceiverEventFilter(
     }
 
     private boolean concernsThisReceiver(Event event) {
-        FaultKey subject = FaultKey.of(event);
+        FaultDedupKey subject = FaultDedupKey.of(event);
         return subject.isOf(NotifiableFaultKind.RECEIVER)
                 && subject.backend().filter(receiver::equals).isPresent();
     }

@@ -19,17 +19,19 @@ public final class SlackBody {
     private SlackBody() {}
 
     /** Returns the request body for Slack. No user is mentioned, whatever a name contains. */
-    public static String of(Message message) {
-        String title = MessageText.title(message);
+    public static String of(NotificationMessage message) {
+        String title = NotificationTextFormatter.title(message);
         ObjectNode body = JsonNodeFactory.instance.objectNode().put("text", escaped(title));
         ArrayNode blocks = body.putArray("blocks");
         blocks.addObject()
                 .put("type", "header")
                 .putObject("text")
                 .put("type", "plain_text")
-                .put("text", MessageText.shortened(title, LONGEST_HEADER));
-        List<String> lines = Stream.concat(MessageText.lines(message).stream(), MessageText.remarks(message).stream())
-                .map(line -> MessageText.shortened(escaped(line), LONGEST_SECTION / 2))
+                .put("text", NotificationTextFormatter.shortened(title, LONGEST_HEADER));
+        List<String> lines = Stream.concat(
+                        NotificationTextFormatter.lines(message).stream(),
+                        NotificationTextFormatter.remarks(message).stream())
+                .map(line -> NotificationTextFormatter.shortened(escaped(line), LONGEST_SECTION / 2))
                 .toList();
         sections(lines)
                 .forEach(text -> blocks.addObject()
@@ -46,7 +48,7 @@ public final class SlackBody {
         List<String> left = lines;
         while (!left.isEmpty()) {
             if (sections.size() == MAX_SECTIONS - 1) {
-                sections.add(MessageText.fitting(left, LONGEST_SECTION));
+                sections.add(NotificationTextFormatter.fitting(left, LONGEST_SECTION));
                 return sections;
             }
             int taken = fit(left);

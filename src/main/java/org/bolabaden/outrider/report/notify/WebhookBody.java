@@ -18,7 +18,7 @@ public final class WebhookBody {
     private WebhookBody() {}
 
     /** Returns the request body for a webhook. */
-    public static String of(Message message) {
+    public static String of(NotificationMessage message) {
         ObjectNode body = JsonNodeFactory.instance
                 .objectNode()
                 .put("version", 1)
@@ -26,19 +26,19 @@ public final class WebhookBody {
                 .put("at", message.at().toString())
                 .put("test", message.test())
                 .put("level", message.level().word())
-                .put("title", MessageText.title(message))
+                .put("title", NotificationTextFormatter.title(message))
                 .put("open", message.open())
                 .put("missed", message.missed())
                 .put("left_out", Math.max(0, message.items().size() - MAX_ITEMS));
         message.heldBack().ifPresent(late -> body.put("held_back_s", late.toMillis() / 1e3));
         ArrayNode items = body.putArray("items");
-        List<MessageLine> shown =
+        List<NotificationLine> shown =
                 message.items().subList(0, Math.min(MAX_ITEMS, message.items().size()));
         shown.forEach(item -> write(items.addObject(), item));
         return body.toString();
     }
 
-    private static void write(ObjectNode out, MessageLine item) {
+    private static void write(ObjectNode out, NotificationLine item) {
         out.put("kind", item.kind().word()).put("level", item.level().word()).put("event", item.event());
         item.service().ifPresent(service -> out.put("service", service));
         item.backend().ifPresent(backend -> out.put("backend", backend));

@@ -90,7 +90,7 @@ record MeterToOtlpConverter(CollectorRegistry registry) {
         }
         List<HistogramPointData> points = new ArrayList<>();
         series.forEach((labels, one) -> points.add(one.point(frame, labels)));
-        return Metric.of(
+        return OtlpMetricData.of(
                 frame,
                 family.name,
                 family.help,

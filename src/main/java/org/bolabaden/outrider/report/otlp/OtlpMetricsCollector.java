@@ -89,20 +89,20 @@ final class OtlpMetricsCollector implements MetricsWriter {
             done.add(
                     switch (type) {
                         case COUNTER ->
-                            Metric.of(
+                            OtlpMetricData.of(
                                     frame,
                                     name,
                                     help,
                                     MetricDataType.DOUBLE_SUM,
                                     SumData.createDoubleSumData(true, AggregationTemporality.CUMULATIVE, endingIn("")));
                         case GAUGE ->
-                            Metric.of(
+                            OtlpMetricData.of(
                                     frame,
                                     name,
                                     help,
                                     MetricDataType.DOUBLE_GAUGE,
                                     GaugeData.createDoubleGaugeData(endingIn("")));
-                        case SUMMARY -> Metric.of(frame, name, help, MetricDataType.SUMMARY, summary());
+                        case SUMMARY -> OtlpMetricData.of(frame, name, help, MetricDataType.SUMMARY, summary());
                     });
         }
         points.clear();

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.support.files.FileChangeStamp;
+import org.bolabaden.outrider.support.files.FileAttributesFingerprint;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /** Remembers which certificate chains a known authority has signed, since finding that out reads files. Not thread-safe. */
@@ -14,7 +14,7 @@ final class CertificateTrustCache {
 
     private final Map<PresentedCertificateChain, Boolean> trusted = new HashMap<>();
     private List<Path> files = List.of();
-    private List<FileChangeStamp> versions = List.of();
+    private List<FileAttributesFingerprint> versions = List.of();
     private Deadline outdated = Deadline.after(KEPT);
 
     /**
@@ -23,8 +23,8 @@ final class CertificateTrustCache {
      * @return true if the answers were forgotten
      */
     boolean follow(List<Path> authorities) {
-        List<FileChangeStamp> now =
-                authorities.stream().map(FileChangeStamp::of).toList();
+        List<FileAttributesFingerprint> now =
+                authorities.stream().map(FileAttributesFingerprint::of).toList();
         if (!authorities.equals(files) || !now.equals(versions) || outdated.hasPassed()) {
             files = authorities;
             versions = now;

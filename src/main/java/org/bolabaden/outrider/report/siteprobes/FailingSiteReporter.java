@@ -10,7 +10,7 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
-import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
+import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
@@ -55,7 +55,7 @@ final class FailingSiteReporter {
                 .orElse(named));
     }
 
-    void register(DynamicSeriesMeters meters) {
+    void register(DynamicLabelMeters meters) {
         meters.gauges(
                 "outrider.service.failing",
                 "1 while clients' requests fail although the checks pass, and no other copy does better.",

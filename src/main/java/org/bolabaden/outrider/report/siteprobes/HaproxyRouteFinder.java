@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.BackendBindsAndTrafficReader;
+import org.bolabaden.outrider.apply.haproxy.BackendListenAddressesAndTraffic;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
 import org.bolabaden.outrider.config.registry.Service;
@@ -18,7 +18,7 @@ import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Finds the routes of services through HAProxy: by the settings where a built-in template makes them, and else by its files. Pure. */
-record HaproxyRouteFinder(NodeSettings settings, BackendBindsAndTrafficReader.Reading haproxy) {
+record HaproxyRouteFinder(NodeSettings settings, BackendListenAddressesAndTraffic.Reading haproxy) {
 
     /** Returns no route if HAProxy has no backend for the service. */
     Stream<ProxyRoute> of(ProbedService visited) {
@@ -71,7 +71,7 @@ record HaproxyRouteFinder(NodeSettings settings, BackendBindsAndTrafficReader.Re
 
     private static ProxyRoute asking(ProbedService visited, SiteProbe visit) {
         return visited.asking(ProxyRoute.pending(VerdictInput.HAPROXY, visited.name(), visit.host()), visit)
-                .passing(RouteDescription.of(List.of(), visited.addresses()));
+                .passing(RouteMiddlewareAndServerText.of(List.of(), visited.addresses()));
     }
 
     private ProxyRoute rendered(ProbedService visited, String host) {
@@ -118,7 +118,7 @@ record HaproxyRouteFinder(NodeSettings settings, BackendBindsAndTrafficReader.Re
         }
         int port = visited.service().port().orElse(0);
         return haproxy.leadingTo(backend).stream()
-                .max(Comparator.comparing((BackendBindsAndTrafficReader.Bind bind) ->
+                .max(Comparator.comparing((BackendListenAddressesAndTraffic.Bind bind) ->
                                 bind.address().port() == port)
                         .thenComparing(bind -> bind.tls() != host.isEmpty()))
                 .map(bind -> asking(

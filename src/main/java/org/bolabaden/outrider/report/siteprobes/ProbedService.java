@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
@@ -116,11 +116,11 @@ record ProbedService(Service service, List<Backend> serving, String path, Option
                         SiteProbe.request(backend.address(), tls, host, page).direct(true));
     }
 
-    private static Optional<String> pageOf(Check check) {
-        if (check instanceof Check.Several several) {
+    private static Optional<String> pageOf(HealthCheckDefinition check) {
+        if (check instanceof HealthCheckDefinition.Several several) {
             return several.parts().stream().flatMap(one -> pageOf(one).stream()).findFirst();
         }
-        return check instanceof Check.Http http
+        return check instanceof HealthCheckDefinition.Http http
                         && http.common().port().isEmpty()
                         && http.common().address().isEmpty()
                 ? Optional.of(http.request().path())

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificateStatus;
 import org.bolabaden.outrider.report.siteprobes.TlsHandshakeProber.Target;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
+import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -205,7 +205,7 @@ public final class ProxyCertificateInventory {
     }
 
     /** Registers the metrics of the proxy's certificates. */
-    public void register(DynamicSeriesMeters meters) {
+    public void register(DynamicLabelMeters meters) {
         meters.gauges(
                 "outrider.edge.certificate.expiry.seconds",
                 "Time until a certificate that this node's proxy presents expires.",

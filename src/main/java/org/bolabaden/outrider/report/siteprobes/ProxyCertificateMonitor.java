@@ -18,12 +18,12 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /**
  * The one watcher of the certificates that proxies show. A handshake with this node's proxy is made once, and its result
  * serves three purposes: the faults that visitors meet, the expiry dates and DNS records of {@link ProxyCertificateInventory},
- * and the health checks of {@link CertificateChangeRecheck}. Only the thread of {@link RouteAndCertificateCheckStage} may use it.
+ * and the health checks of {@link HealthRecheckOnCertificateChange}. Only the thread of {@link RouteAndCertificateCheckStage} may use it.
  */
 final class ProxyCertificateMonitor {
     private final TlsHandshakeProber handshakes;
     private final ProxyCertificateInventory edge;
-    private final CertificateChangeRecheck backends;
+    private final HealthRecheckOnCertificateChange backends;
     private final CertificateTrustCache trust = new CertificateTrustCache();
     private List<HttpsName> served = List.of();
     private List<Target> edgeTargets = List.of();
@@ -47,7 +47,7 @@ final class ProxyCertificateMonitor {
     }
 
     ProxyCertificateMonitor(
-            TlsHandshakeProber handshakes, ProxyCertificateInventory edge, CertificateChangeRecheck backends) {
+            TlsHandshakeProber handshakes, ProxyCertificateInventory edge, HealthRecheckOnCertificateChange backends) {
         this.handshakes = handshakes;
         this.edge = edge;
         this.backends = backends;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.haproxy.BackendBindsAndTrafficReader;
+import org.bolabaden.outrider.apply.haproxy.BackendListenAddressesAndTraffic;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -32,7 +32,7 @@ final class ProxyRouteFinder {
     static List<ProxyRoute> of(
             PlanToApply update,
             Optional<TraefikRouteFinder> traefik,
-            Optional<BackendBindsAndTrafficReader.Reading> haproxy) {
+            Optional<BackendListenAddressesAndTraffic.Reading> haproxy) {
         NodeSettings settings = update.running().settings();
         Plan plan = update.plan();
         Map<String, List<Service>> byHost = ServiceHostNameIndex.of(ExpectedServicesCalculator.of(plan));

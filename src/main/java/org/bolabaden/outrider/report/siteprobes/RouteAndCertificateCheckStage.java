@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.OutputStatus;
+import org.bolabaden.outrider.apply.render.RenderedFileStatus;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -35,7 +35,7 @@ import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
+import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
@@ -74,7 +74,7 @@ public final class RouteAndCertificateCheckStage implements Stage, DiagnosticsPr
      */
     public record Inputs(
             Supplier<Optional<PlanToApply>> plan,
-            Supplier<List<OutputStatus>> outputs,
+            Supplier<List<RenderedFileStatus>> outputs,
             TraefikPoller traefik,
             BooleanSupplier haproxyAnswers,
             Consumer<Set<String>> misrouted,
@@ -92,7 +92,7 @@ public final class RouteAndCertificateCheckStage implements Stage, DiagnosticsPr
     public RouteAndCertificateCheckStage(
             Inputs inputs,
             ProxyCertificateInventory edge,
-            CertificateChangeRecheck.Inputs backends,
+            HealthRecheckOnCertificateChange.Inputs backends,
             RouteMonitor.Inputs visits,
             EventSink events) {
         this.inputs = inputs;
@@ -105,7 +105,8 @@ public final class RouteAndCertificateCheckStage implements Stage, DiagnosticsPr
                 target -> PresentedCertificateChain.at(target.address(), target.host()),
                 inputs.traefik().budget(),
                 System::nanoTime);
-        this.certificates = new ProxyCertificateMonitor(handshakes, edge, new CertificateChangeRecheck(backends));
+        this.certificates =
+                new ProxyCertificateMonitor(handshakes, edge, new HealthRecheckOnCertificateChange(backends));
         this.worker = new PeriodicWorker(
                 "front-door",
                 Duration.ofMinutes(3),
@@ -202,8 +203,8 @@ public final class RouteAndCertificateCheckStage implements Stage, DiagnosticsPr
     private Optional<Path> liveFile() {
         return inputs.outputs().get().stream()
                 .filter(output -> output.template().kind().equals("builtin:traefik-http"))
-                .filter(output ->
-                        output.state() == OutputStatus.State.LIVE || output.state() == OutputStatus.State.CHECKING)
+                .filter(output -> output.state() == RenderedFileStatus.State.LIVE
+                        || output.state() == RenderedFileStatus.State.CHECKING)
                 .map(output -> output.template().output())
                 .findFirst();
     }
@@ -296,7 +297,7 @@ public final class RouteAndCertificateCheckStage implements Stage, DiagnosticsPr
         return ways.askOwnCopy(service);
     }
 
-    public void register(DynamicSeriesMeters meters) {
+    public void register(DynamicLabelMeters meters) {
         failing.register(meters);
     }
 

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.BackendBindsAndTrafficReader;
+import org.bolabaden.outrider.apply.haproxy.BackendListenAddressesAndTraffic;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.traefik.RouterHttpStatusCounts;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
@@ -76,7 +76,7 @@ public final class RouteMonitor {
      * @param peers is run when {@link #failedContainers} has changed, and must not block
      */
     public record Inputs(
-            Optional<BackendBindsAndTrafficReader> haproxy,
+            Optional<BackendListenAddressesAndTraffic> haproxy,
             TraefikMetricsExporter traefik,
             HealthCheckCounter counts,
             Supplier<Map<ServiceName, SiteWideErrorRate>> errors,
@@ -96,11 +96,11 @@ public final class RouteMonitor {
     void look(
             PlanToApply update,
             Optional<TraefikConfig> traefik,
-            Map<ServedHostName, RouterTable.Fate> fates,
+            Map<ServedHostName, TraefikRouterMatcher.Fate> fates,
             Map<String, Boolean> passed) {
         Instant now = Instant.EPOCH.plusNanos(System.nanoTime());
-        Optional<BackendBindsAndTrafficReader.Reading> haproxy =
-                inputs.haproxy().flatMap(BackendBindsAndTrafficReader::read);
+        Optional<BackendListenAddressesAndTraffic.Reading> haproxy =
+                inputs.haproxy().flatMap(BackendListenAddressesAndTraffic::read);
         List<Long> templates = update.running().settings().templates().stream()
                 .filter(template -> !template.isBuiltin())
                 .map(template -> new File(template.input()).lastModified())
@@ -253,7 +253,7 @@ public final class RouteMonitor {
         Map<String, ClientRequestCounts> traefik =
                 traefikCounts.of(List.of(results), () -> ClientRequestCounts.of(results));
         Map<String, RequestCounts> haproxy =
-                inputs.haproxy().map(BackendBindsAndTrafficReader::requests).orElse(Map.of());
+                inputs.haproxy().map(BackendListenAddressesAndTraffic::requests).orElse(Map.of());
         if (!newWays && traefik.equals(countedByTraefik) && haproxy.equals(countedByHaproxy)) {
             return false;
         }

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.report.siteprobes;
 
 import java.time.Duration;
 import java.time.Instant;
-import org.bolabaden.outrider.apply.haproxy.BackendBindsAndTrafficReader;
+import org.bolabaden.outrider.apply.haproxy.BackendListenAddressesAndTraffic;
 
 /** What a proxy's counters show of one route's visitors, without this node's own requests. Time is an argument. Not thread-safe. */
 final class RouteTrafficTracker {
@@ -25,7 +25,7 @@ final class RouteTrafficTracker {
     private long run;
     private Instant runBegan = Instant.MIN;
     private boolean lost;
-    private BackendBindsAndTrafficReader.Bytes carried = BackendBindsAndTrafficReader.Bytes.NONE;
+    private BackendListenAddressesAndTraffic.Bytes carried = BackendListenAddressesAndTraffic.Bytes.NONE;
     private boolean serverSpeaks;
 
     /** Takes a request of Outrider's that the next readings will show. */
@@ -54,7 +54,7 @@ final class RouteTrafficTracker {
     }
 
     /** Takes a port's totals. A server that has never sent anything, such as one for logs, owes no answer. */
-    void carry(BackendBindsAndTrafficReader.Bytes next, Instant now) {
+    void carry(BackendListenAddressesAndTraffic.Bytes next, Instant now) {
         serverSpeaks |= next.toClients() > 0;
         if (next.toClients() != carried.toClients()) {
             serve(now);

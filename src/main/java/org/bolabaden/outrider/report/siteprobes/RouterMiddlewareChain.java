@@ -82,7 +82,7 @@ record RouterMiddlewareChain(
                                 .map(service -> service.definition().at(service.type()))
                                 .toList())
                 .countedAs(router.name(), ClientRequestCounts.ofService(router.service()))
-                .passing(RouteDescription.of(
+                .passing(RouteMiddlewareAndServerText.of(
                         middlewares,
                         services.stream()
                                 .flatMap(service -> service.servers().stream())

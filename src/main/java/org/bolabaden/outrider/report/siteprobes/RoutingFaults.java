@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
-import org.bolabaden.outrider.report.siteprobes.RouterTable.Fate;
+import org.bolabaden.outrider.report.siteprobes.TraefikRouterMatcher.Fate;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.observe.PrintableText;

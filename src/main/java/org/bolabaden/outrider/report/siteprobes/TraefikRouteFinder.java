@@ -26,7 +26,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 import org.bolabaden.outrider.report.siteprobes.ProxyRoute.Trait;
-import org.bolabaden.outrider.report.siteprobes.RouterTable.Fate;
+import org.bolabaden.outrider.report.siteprobes.TraefikRouterMatcher.Fate;
 import org.bolabaden.outrider.report.verdict.RouteHealthObservation.Result;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -131,7 +131,7 @@ final class TraefikRouteFinder {
         return rule.answer(host, path.split("\\?", 2)[0]) == Rule.Answer.YES;
     }
 
-    private Optional<SiteProbe> request(RouterTable.Entrance entrance, String host, String path) {
+    private Optional<SiteProbe> request(TraefikRouterMatcher.Entrance entrance, String host, String path) {
         return Optional.ofNullable(traefik.entryPoints().get(entrance.entryPoint()))
                 .flatMap(entryPoint -> ProxyListenAddresses.ofEntrance(running, entryPoint, entrance.tls()))
                 .map(address -> SiteProbe.request(address, entrance.tls(), host, path));
@@ -158,7 +158,7 @@ final class TraefikRouteFinder {
                 .dependingOn(RouterMiddlewareChain.settingsOf(middlewares), templates)
                 .with(Trait.ONLY_IN_DOUBT, guarded)
                 .countedAs(ClientRequestCounts.ofService(visited.name()))
-                .passing(RouteDescription.of(middlewares, visited.addresses()));
+                .passing(RouteMiddlewareAndServerText.of(middlewares, visited.addresses()));
     }
 
     private Optional<Router> ownRouter(ProbedService visited, String host) {
@@ -316,8 +316,8 @@ final class TraefikRouteFinder {
         Optional<String> page = page(router, host);
         Optional<String> scope = page.map(path -> RouterMiddlewareChain.scope(rule.text(), rules.stream(), host, path));
         ProxyRoute way = page.filter(path -> reachable && takes(rule, host, path))
-                .flatMap(path ->
-                        request(new RouterTable.Entrance(router.entryPoints().getFirst(), tls), host, path))
+                .flatMap(path -> request(
+                        new TraefikRouterMatcher.Entrance(router.entryPoints().getFirst(), tls), host, path))
                 .map(visit ->
                         ProxyRoute.pending(VerdictInput.TRAEFIK, name, host).asking(visit.following(scope)))
                 .orElseGet(() -> ProxyRoute.spared(VerdictInput.TRAEFIK, name, host));

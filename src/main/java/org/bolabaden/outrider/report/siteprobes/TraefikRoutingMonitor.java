@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
-import org.bolabaden.outrider.report.siteprobes.RouterTable.Fate;
+import org.bolabaden.outrider.report.siteprobes.TraefikRouterMatcher.Fate;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -97,7 +97,7 @@ final class TraefikRoutingMonitor {
         names = wanted;
         traefik = reading.isPresent() || needless ? now : null;
         Map<ServedHostName, Fate> found = new LinkedHashMap<>();
-        reading.map(one -> new RouterTable(one.routers(), now))
+        reading.map(one -> new TraefikRouterMatcher(one.routers(), now))
                 .ifPresent(table -> wanted.forEach(name -> found.put(name, table.fate(name))));
         fates = found;
         routed = found.entrySet().stream()

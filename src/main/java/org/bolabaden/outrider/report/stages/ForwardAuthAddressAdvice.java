@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.report.stages;
 
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.routing.RoutingStage;
+import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
@@ -10,7 +10,7 @@ import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
  * Gives a request that Traefik answers with 500 the remedy for a login server that is named by its container. Without such an answer the
  * name is no fault, since the host may resolve it.
  */
-record ForwardAuthAddressAdvice(RoutingStage discovery) {
+record ForwardAuthAddressAdvice(RoutingDecisionLoop discovery) {
     private static final String TRAEFIKS_ERROR = "answered with 500";
 
     RouteHealthObservation addedTo(RouteHealthObservation way) {

@@ -17,12 +17,12 @@ import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.health.ratelimit.RecentTraefikLatency;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiters;
-import org.bolabaden.outrider.health.sentinel.DataLoss;
+import org.bolabaden.outrider.health.ratelimit.TraefikResponsiveness;
+import org.bolabaden.outrider.health.sentinel.RedisDataLoss;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.plan.EventSilences;
+import org.bolabaden.outrider.plan.EventMutingRules;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.verdict.CheckFailureClassifier;
 import org.bolabaden.outrider.report.verdict.DiagnosticFindings;
@@ -42,7 +42,7 @@ final class NodeStateCollector {
     private final Plan plan;
     private final Map<BackendId, BackendHealth> health;
     private final Map<String, String> deadProxies;
-    private final EventSilences planned;
+    private final EventMutingRules planned;
     private final NodeName self;
 
     NodeStateCollector(SidecarComponents stages) {
@@ -50,7 +50,7 @@ final class NodeStateCollector {
         plan = stages.plan();
         health = stages.health().snapshot();
         deadProxies = stages.deadProxies();
-        planned = EventSilences.planned(stages.services(), stages.drains().inForce(), now);
+        planned = EventMutingRules.planned(stages.services(), stages.drains().inForce(), now);
         self = stages.services().nameOf(stages.settings().node());
     }
 
@@ -141,7 +141,7 @@ final class NodeStateCollector {
         return faults;
     }
 
-    private static Cause cause(DataLoss loss) {
+    private static Cause cause(RedisDataLoss loss) {
         return Cause.ofService(
                 CauseKind.DATA_LOSS,
                 loss.service().value(),
@@ -161,7 +161,7 @@ final class NodeStateCollector {
 
     private VerdictInput.OfNode node(NodeName name) {
         boolean away = planned.reason(name).isPresent();
-        boolean slow = budgets().of(name).speed() == RecentTraefikLatency.SLOW;
+        boolean slow = budgets().of(name).speed() == TraefikResponsiveness.SLOW;
         String dns =
                 away || stages.health().isolation().isPresent() ? "" : new DeadNodeDnsAdvice(stages, self).of(name);
         if (name.equals(self)) {

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.apply.render.OutputStatus;
+import org.bolabaden.outrider.apply.render.RenderedFileStatus;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -54,11 +54,11 @@ public record OperatorCommandExecutor(SidecarComponents stages, Consumer<Boolean
             stages.discovery().releasePorts();
             stages.discovery().decideNow();
         }
-        List<OutputStatus> now = render(accepted.overwrite());
+        List<RenderedFileStatus> now = render(accepted.overwrite());
         if (!accepted.whatIsHeld()) {
             return;
         }
-        boolean holdsFiles = now.stream().anyMatch(output -> output.state() == OutputStatus.State.HELD);
+        boolean holdsFiles = now.stream().anyMatch(output -> output.state() == RenderedFileStatus.State.HELD);
         if (stages.registry().isHeld() && !holdsFiles && !accepted.overwrite()) {
             taking.accept(true);
             render(false);
@@ -68,7 +68,7 @@ public record OperatorCommandExecutor(SidecarComponents stages, Consumer<Boolean
     }
 
     /** Renders the outputs for the running configuration, and returns their statuses. */
-    private List<OutputStatus> render(boolean overwrite) {
+    private List<RenderedFileStatus> render(boolean overwrite) {
         Configuration wanted = stages.running();
         try {
             stages.planned().await(change -> isOfOrAfter(change.running(), wanted), LONGEST_RELOAD);

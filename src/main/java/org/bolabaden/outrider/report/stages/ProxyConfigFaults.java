@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.render.OutputStatus;
+import org.bolabaden.outrider.apply.render.RenderedFileStatus;
 import org.bolabaden.outrider.fleet.traefik.ApiHealth;
 import org.bolabaden.outrider.report.verdict.StartupAndMaintenanceDiagnostics;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -18,7 +18,7 @@ final class ProxyConfigFaults {
     private ProxyConfigFaults() {}
 
     /** Returns the cause of an output, as an outage of the services that no proxy knows without it. */
-    static Optional<Cause> of(OutputStatus output, SidecarComponents stages) {
+    static Optional<Cause> of(RenderedFileStatus output, SidecarComponents stages) {
         return of(output).map(cause -> {
             List<String> missing = stages.unrendered()
                     .of(
@@ -41,7 +41,7 @@ final class ProxyConfigFaults {
         });
     }
 
-    static Optional<Cause> of(OutputStatus output) {
+    static Optional<Cause> of(RenderedFileStatus output) {
         return switch (output.state()) {
             case LIVE -> Optional.empty();
             case CHECKING -> Optional.of(beingChecked(output));
@@ -71,7 +71,7 @@ final class ProxyConfigFaults {
         };
     }
 
-    private static Cause beingChecked(OutputStatus output) {
+    private static Cause beingChecked(RenderedFileStatus output) {
         Path file = output.template().output();
         return StartupAndMaintenanceDiagnostics.waiting(
                 file.toString(),
@@ -80,7 +80,7 @@ final class ProxyConfigFaults {
                 output.since());
     }
 
-    private static Optional<Cause> cause(OutputStatus output, String title, String next) {
+    private static Optional<Cause> cause(RenderedFileStatus output, String title, String next) {
         Path file = output.template().output();
         String reason = output.reason().orElse("");
         return Optional.of(Cause.ofConfiguration(

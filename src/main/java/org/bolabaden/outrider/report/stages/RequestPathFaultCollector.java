@@ -24,7 +24,7 @@ import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.plan.EventSilences;
+import org.bolabaden.outrider.plan.EventMutingRules;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.verdict.CheckFailureClassifier;
@@ -43,13 +43,13 @@ final class RequestPathFaultCollector {
     private final SidecarComponents stages;
     private final Plan plan;
     private final Map<BackendId, BackendHealth> health;
-    private final EventSilences planned;
+    private final EventMutingRules planned;
     private final NodeName self;
     private final List<VerdictInput.OfName> ofOwners;
     private @Nullable Map<String, List<Service>> servicesByHost;
 
     RequestPathFaultCollector(
-            SidecarComponents stages, Plan plan, Map<BackendId, BackendHealth> health, EventSilences planned) {
+            SidecarComponents stages, Plan plan, Map<BackendId, BackendHealth> health, EventMutingRules planned) {
         this.stages = stages;
         this.plan = plan;
         this.health = health;

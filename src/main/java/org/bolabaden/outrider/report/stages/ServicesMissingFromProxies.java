@@ -9,13 +9,13 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.OutputStatus;
+import org.bolabaden.outrider.apply.render.RenderedFileStatus;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
-import org.bolabaden.outrider.support.files.FileChangeStamp;
+import org.bolabaden.outrider.support.files.FileAttributesFingerprint;
 import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 
@@ -34,8 +34,8 @@ public final class ServicesMissingFromProxies {
      * @param templates all templates of this node
      * @param inHaproxy the backends that the running HAProxy has, from whichever file
      */
-    List<String> of(OutputStatus output, List<Template> templates, Registry registry, Set<String> inHaproxy) {
-        if (output.state() != OutputStatus.State.REJECTED && output.state() != OutputStatus.State.FAILED) {
+    List<String> of(RenderedFileStatus output, List<Template> templates, Registry registry, Set<String> inHaproxy) {
+        if (output.state() != RenderedFileStatus.State.REJECTED && output.state() != RenderedFileStatus.State.FAILED) {
             return List.of();
         }
         Set<String> named = named(templates);
@@ -78,7 +78,7 @@ public final class ServicesMissingFromProxies {
                 .toList();
         return words.of(
                 files.stream()
-                        .map(file -> List.of(file, FileChangeStamp.of(file.toPath())))
+                        .map(file -> List.of(file, FileAttributesFingerprint.of(file.toPath())))
                         .toList(),
                 () -> files.stream().flatMap(file -> wordsOf(file.toPath())).collect(Collectors.toSet()));
     }

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderService;
-import org.bolabaden.outrider.apply.certificates.CertificateStage;
+import org.bolabaden.outrider.apply.certificates.CertificateSyncStage;
 import org.bolabaden.outrider.apply.dns.update.DnsRecordsStage;
 import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
 import org.bolabaden.outrider.apply.haproxy.sessions.BackendSessionCounter;
@@ -20,7 +20,7 @@ import org.bolabaden.outrider.apply.haproxy.sessions.DrainingSessionsCounter;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.proxyfiles.RouterAndCertificateWriter;
 import org.bolabaden.outrider.apply.render.ConfigFileUpdateLoop;
-import org.bolabaden.outrider.apply.traefik.PolledTraefikRouterPlanProvider;
+import org.bolabaden.outrider.apply.traefik.PolledRouterCoexistenceRulesProvider;
 import org.bolabaden.outrider.config.distribution.GitPollingStage;
 import org.bolabaden.outrider.config.distribution.replication.RegistryReplicationStage;
 import org.bolabaden.outrider.config.registry.Configuration;
@@ -36,7 +36,7 @@ import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
 import org.bolabaden.outrider.fleet.routing.ExpectedServicesCalculator;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
-import org.bolabaden.outrider.fleet.routing.RoutingStage;
+import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
 import org.bolabaden.outrider.health.drain.DrainManager;
@@ -78,7 +78,7 @@ public record SidecarComponents(
         GitPollingStage distribution,
         RegistryReplicationStage editions,
         RegistryReloader registry,
-        RoutingStage discovery,
+        RoutingDecisionLoop discovery,
         RecentCheckDurations recentChecks,
         RedundantCheckFilter containers,
         HealthCheckDeduplicator sharing,
@@ -86,7 +86,7 @@ public record SidecarComponents(
         HealthEventReporter healthEvents,
         PrimaryTrackingStage primaries,
         PeerReportTracker peers,
-        CertificateStage certificates,
+        CertificateSyncStage certificates,
         CertificateOrderService orderer,
         ProxyCertificateInventory edgeCertificates,
         DrainManager drains,
@@ -96,7 +96,7 @@ public record SidecarComponents(
         RouterAndCertificateWriter proxyFiles,
         ConfigFileUpdateLoop outputs,
         Optional<HaproxySyncStage> haproxy,
-        PolledTraefikRouterPlanProvider traefik,
+        PolledRouterCoexistenceRulesProvider traefik,
         TraefikMetricsExporter traefikMetrics,
         TraefikDrainProgress traefikSessions,
         RequestCounter requests,

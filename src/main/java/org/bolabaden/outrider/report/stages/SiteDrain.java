@@ -17,8 +17,8 @@ import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
+import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
 import org.bolabaden.outrider.fleet.routing.CurrentRoutingQueries;
-import org.bolabaden.outrider.fleet.routing.ServiceContainers;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainImpact;
 import org.bolabaden.outrider.health.drain.DrainRefusedException;
@@ -134,7 +134,7 @@ record SiteDrain(SidecarComponents stages, Service site) {
                     .filter(route -> behind.contains(route.service()))
                     .forEach(route -> rules.add(route.rule()));
         });
-        List<ServiceContainers> nodes = Stream.concat(
+        List<ContainerNamesByService> nodes = Stream.concat(
                         Stream.of(view.serviceContainers()),
                         stages.peers().fleet().members().stream()
                                 .flatMap(peer -> peer.view().stream())

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.peers.PeerProbeCountExchange;
+import org.bolabaden.outrider.fleet.peers.ProbeRequestCountExchange;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 
@@ -21,12 +21,12 @@ public final class HealthCheckCounter {
     private static final Set<Integer> OF_A_GATEWAY = Set.of(502, 503, 504);
 
     private final Supplier<Registry> registry;
-    private final PeerProbeCountExchange notices;
+    private final ProbeRequestCountExchange notices;
     final ProxyProbeCountSubtractor atHaproxy = new ProxyProbeCountSubtractor();
     final ProxyProbeCountSubtractor atTraefik = new ProxyProbeCountSubtractor();
     private final Map<ServiceName, Long> failures = new ConcurrentHashMap<>();
 
-    public HealthCheckCounter(Supplier<Registry> registry, PeerProbeCountExchange notices) {
+    public HealthCheckCounter(Supplier<Registry> registry, ProbeRequestCountExchange notices) {
         this.registry = registry;
         this.notices = notices;
     }
@@ -36,8 +36,8 @@ public final class HealthCheckCounter {
         if (backend.url().isEmpty() || !hasMetARouter(result) || !isDiscovered(backend)) {
             return;
         }
-        PeerProbeCountExchange.Checked check =
-                new PeerProbeCountExchange.Checked(backend.id().service(), result.status() >= FIRST_ERROR);
+        ProbeRequestCountExchange.Checked check =
+                new ProbeRequestCountExchange.Checked(backend.id().service(), result.status() >= FIRST_ERROR);
         ProbeResult.Timings took = result.timings();
         // The TCP handshake takes one round trip, which Traefik's own measure of the request does not have.
         double seconds = Math.max(0, took.total() - took.dns() - took.tls() - 2 * took.connect()) / 1e9;
@@ -60,8 +60,8 @@ public final class HealthCheckCounter {
 
     /** Takes a request that went through one of this node's proxies, which has counted it like a visitor's. */
     public void visited(Backend backend, boolean byHaproxy, int status, Duration took) {
-        PeerProbeCountExchange.Checked check =
-                new PeerProbeCountExchange.Checked(backend.id().service(), status >= FIRST_ERROR);
+        ProbeRequestCountExchange.Checked check =
+                new ProbeRequestCountExchange.Checked(backend.id().service(), status >= FIRST_ERROR);
         if (!isDiscovered(backend)) {
             (byHaproxy ? atHaproxy : atTraefik).add(backend.id().service(), check.failed());
         } else if (backend.local()) {
@@ -85,7 +85,7 @@ public final class HealthCheckCounter {
         }
     }
 
-    PeerProbeCountExchange notices() {
+    ProbeRequestCountExchange notices() {
         return notices;
     }
 

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.peers.PeerProbeCountExchange.Checked;
+import org.bolabaden.outrider.fleet.peers.ProbeRequestCountExchange.Checked;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricKey;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
@@ -19,11 +19,11 @@ final class TraefikClientRequestCounter {
     // So many checks of one container may a node make before it has told of them.
     private static final int HELD_FOR_A_NODE = 5;
 
-    private final MemoizedResult<SeriesToServiceMapper> mapping = new MemoizedResult<>();
+    private final MemoizedResult<TraefikMetricToServiceMapper> mapping = new MemoizedResult<>();
     private final Map<Checked, ContainerProbeCountSubtractor> held = new HashMap<>();
 
     // The last requests of a container are read after its router has gone, so the mapping before is asked too.
-    private Optional<SeriesToServiceMapper> earlier = Optional.empty();
+    private Optional<TraefikMetricToServiceMapper> earlier = Optional.empty();
 
     /**
      * What has happened since the last time.
@@ -45,9 +45,9 @@ final class TraefikClientRequestCounter {
 
     /** Returns the requests that count from now on. */
     Map<ServiceName, RequestCounts> next(Input input) {
-        Supplier<SeriesToServiceMapper> routers = () -> mapping.of(
+        Supplier<TraefikMetricToServiceMapper> routers = () -> mapping.of(
                 List.of(input.registry(), input.traefik()),
-                () -> new SeriesToServiceMapper(input.registry(), input.traefik()));
+                () -> new TraefikMetricToServiceMapper(input.registry(), input.traefik()));
         Map<ServiceName, RequestCounts> visitors = new HashMap<>();
         input.grown().ifPresent(grown -> read(input, grown, routers, visitors));
         input.checks()
@@ -65,7 +65,7 @@ final class TraefikClientRequestCounter {
     private void read(
             Input input,
             Map<TraefikMetricKey, RequestCounts> grown,
-            Supplier<SeriesToServiceMapper> routers,
+            Supplier<TraefikMetricToServiceMapper> routers,
             Map<ServiceName, RequestCounts> visitors) {
         Map<Checked, RequestCounts> ofContainers = new HashMap<>();
         grown.forEach((series, counts) -> counted(series, routers.get()).ifPresent(found -> {
@@ -90,7 +90,8 @@ final class TraefikClientRequestCounter {
         }
     }
 
-    private Optional<SeriesToServiceMapper.Counted> counted(TraefikMetricKey series, SeriesToServiceMapper routers) {
+    private Optional<TraefikMetricToServiceMapper.Counted> counted(
+            TraefikMetricKey series, TraefikMetricToServiceMapper routers) {
         return routers.ofContainer(series)
                 .or(() -> routers.ofOwnRouter(series))
                 .or(() -> earlier.flatMap(before -> before.ofContainer(series)));

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.report.verdict;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.health.probe.FailureReason;
-import org.bolabaden.outrider.health.ratelimit.RecentTraefikLatency;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
+import org.bolabaden.outrider.health.ratelimit.TraefikResponsiveness;
 
 /** Recognises health checks that failed for a reason outside the checked backend. */
 public final class CheckFailureClassifier {
@@ -43,12 +43,12 @@ public final class CheckFailureClassifier {
         if (!inHandshake && !why.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT)) {
             return Optional.empty();
         }
-        RecentTraefikLatency speed = edge.speed();
-        if (speed != RecentTraefikLatency.STALLED && edge.answersLate()) {
+        TraefikResponsiveness speed = edge.speed();
+        if (speed != TraefikResponsiveness.STALLED && edge.answersLate()) {
             return Optional.of(NonBackendCheckFailure.SLOW_TRAEFIK);
         }
         // No container takes part in a handshake.
-        return inHandshake || speed == RecentTraefikLatency.STALLED
+        return inHandshake || speed == TraefikResponsiveness.STALLED
                 ? Optional.of(NonBackendCheckFailure.STALLED_TRAEFIK)
                 : Optional.empty();
     }

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.PauseAndCrashDetector;
-import org.bolabaden.outrider.fleet.routing.ServiceContainers;
+import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 
@@ -32,7 +32,7 @@ public record ContainerLogsAdvice(Map<NodeName, OfNode> nodes) {
     private static final int MAX_NAMED = 3;
 
     /** A node's containers, and the entries of its report. */
-    public record OfNode(ServiceContainers containers, Set<String> report) {}
+    public record OfNode(ContainerNamesByService containers, Set<String> report) {}
 
     private record Named(NodeName node, String container, Optional<String> trouble) {
         Stream<String> state() {

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
-import org.bolabaden.outrider.plan.EventSilences;
+import org.bolabaden.outrider.plan.EventMutingRules;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
@@ -32,7 +32,7 @@ public record NodeState(
         Plan plan,
         Map<BackendId, BackendHealth> health,
         BackendsReceivingTraffic proxies,
-        EventSilences planned,
+        EventMutingRules planned,
         List<VerdictInput.OfNode> nodes,
         Optional<SuspectedPartition> isolation,
         Map<BackendId, Instant> downSince,

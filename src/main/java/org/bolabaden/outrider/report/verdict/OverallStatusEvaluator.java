@@ -74,7 +74,7 @@ final class OverallStatusEvaluator {
                         judged.values().stream().flatMap(name -> name.cause().stream()))
                 .sorted(WORST_FIRST)
                 .toList();
-        UnconfirmedSitesText unverified = new UnconfirmedSitesText(
+        NotYetVerifiedSitesText unverified = new NotYetVerifiedSitesText(
                 judged.values().stream()
                         .flatMap(name -> name.lacking().stream())
                         .toList(),

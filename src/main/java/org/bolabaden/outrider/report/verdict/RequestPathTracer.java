@@ -22,7 +22,7 @@ public final class RequestPathTracer {
     private final NodeState state;
     private final Optional<RouteHealthObservation> way;
     private final String host;
-    private final Optional<TracedServiceAndBackend> destination;
+    private final Optional<RequestPathDestination> destination;
     private final List<VerdictInput.OfName> faults;
     private final Verdict verdict;
 
@@ -32,7 +32,7 @@ public final class RequestPathTracer {
      * @param destination empty if the name has become no service
      */
     public RequestPathTracer(
-            NodeState state, Verdict verdict, String host, Optional<TracedServiceAndBackend> destination) {
+            NodeState state, Verdict verdict, String host, Optional<RequestPathDestination> destination) {
         this.state = state;
         this.host = host;
         this.destination = destination;
@@ -51,7 +51,7 @@ public final class RequestPathTracer {
         if (destination.isEmpty()) {
             return true;
         }
-        TracedServiceAndBackend to = destination.get();
+        RequestPathDestination to = destination.get();
         boolean ofOwner = fault.fault().step().compareTo(RequestPathStep.HOP) >= 0;
         // While a backend serves, the faults of its twins and of the host's other routers are not on the visitor's way.
         return fault.services().contains(to.service().name().value())
@@ -136,7 +136,7 @@ public final class RequestPathTracer {
         return switch (cause.kind()) {
             case PROXY -> RequestPathStep.ROUTER;
             case LINK -> RequestPathStep.HOP;
-            default -> destination.map(TracedServiceAndBackend::failing).orElse(RequestPathStep.CONTAINER);
+            default -> destination.map(RequestPathDestination::failing).orElse(RequestPathStep.CONTAINER);
         };
     }
 
@@ -154,7 +154,7 @@ public final class RequestPathTracer {
                             ? NOT_REACHED
                             : "the host name has no working router, so no node serves it");
         }
-        TracedServiceAndBackend to = destination.get();
+        RequestPathDestination to = destination.get();
         return switch (step) {
             case CERTIFICATE -> certificate(to);
             case ROUTER -> unverified(step).orElseGet(() -> router(to));
@@ -177,7 +177,7 @@ public final class RequestPathTracer {
                 denied ? "this node's resolver has no address for the name" : "this node's resolver does not answer");
     }
 
-    private StepResult certificate(TracedServiceAndBackend to) {
+    private StepResult certificate(RequestPathDestination to) {
         if (to.isPassed()) {
             return StepResult.notNeeded(
                     RequestPathStep.CERTIFICATE, "the container's node presents its own certificate");
@@ -188,7 +188,7 @@ public final class RequestPathTracer {
                         RequestPathStep.CERTIFICATE, "this node has seen no certificate for the name"));
     }
 
-    private StepResult router(TracedServiceAndBackend to) {
+    private StepResult router(RequestPathDestination to) {
         String self = state.self().name();
         if (to.isPassed() || state.edge().routed().contains(to.service().name().value())) {
             return StepResult.passed(RequestPathStep.ROUTER, "Traefik on " + self + " takes the request");
@@ -204,7 +204,7 @@ public final class RequestPathTracer {
                         : "not tested, because no backend is serving");
     }
 
-    private StepResult hop(TracedServiceAndBackend to, Backend backend) {
+    private StepResult hop(RequestPathDestination to, Backend backend) {
         if (backend.local() || !to.isRouted()) {
             return StepResult.notNeeded(
                     RequestPathStep.HOP,
@@ -227,7 +227,7 @@ public final class RequestPathTracer {
         return StepResult.passed(RequestPathStep.HOP, "to " + backend.node() + ", " + how);
     }
 
-    private StepResult ownerRouter(TracedServiceAndBackend to) {
+    private StepResult ownerRouter(RequestPathDestination to) {
         if (!to.isRouted()) {
             return StepResult.notNeeded(
                     RequestPathStep.OWNER_ROUTER,
@@ -245,7 +245,7 @@ public final class RequestPathTracer {
                 : StepResult.unknown(RequestPathStep.OWNER_ROUTER, NOT_REACHED);
     }
 
-    private StepResult container(TracedServiceAndBackend to) {
+    private StepResult container(RequestPathDestination to) {
         if (to.serving()) {
             return StepResult.passed(
                     RequestPathStep.CONTAINER,

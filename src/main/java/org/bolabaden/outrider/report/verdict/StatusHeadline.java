@@ -17,7 +17,7 @@ record StatusHeadline(Condition condition, String text) {
             VerdictPhrases words,
             List<Cause> causes,
             Map<String, Condition> services,
-            UnconfirmedSitesText unverified) {
+            NotYetVerifiedSitesText unverified) {
         String self = words.node(facts.self().name());
         if (facts.isolation().isPresent()) {
             return new StatusHeadline(Condition.DOWN, self + " is isolated");
@@ -83,7 +83,7 @@ record StatusHeadline(Condition condition, String text) {
             VerdictPhrases words,
             Map<String, Condition> services,
             List<String> updating,
-            UnconfirmedSitesText unverified,
+            NotYetVerifiedSitesText unverified,
             boolean trouble) {
         Set<String> lacking = Set.copyOf(unverified.names());
         List<String> unknown = named(services, Condition.UNKNOWN).stream()

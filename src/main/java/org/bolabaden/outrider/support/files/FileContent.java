@@ -64,7 +64,7 @@ public final class FileContent {
             if (!found.isRegularFile() || found.size() != bytes.length) {
                 return false;
             }
-            CopyOnChangeBuffer now = new CopyOnChangeBuffer(bytes);
+            CopyOnChangeOutputStream now = new CopyOnChangeOutputStream(bytes);
             try (InputStream in = Files.newInputStream(file)) {
                 in.transferTo(now);
             }

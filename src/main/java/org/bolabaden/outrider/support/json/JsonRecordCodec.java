@@ -21,7 +21,7 @@ public final class JsonRecordCodec {
      */
     public static <T extends JsonRecord> T read(JsonNode json, Class<T> type) {
         try {
-            return SharedMapper.MAPPER.treeToValue(json.isObject() ? json : JsonTrees.object(), type);
+            return JsonRecordObjectMapper.MAPPER.treeToValue(json.isObject() ? json : JsonTrees.object(), type);
         } catch (JsonProcessingException invalid) {
             throw new IllegalArgumentException(place(invalid) + " is missing or invalid", invalid);
         }
@@ -51,7 +51,7 @@ public final class JsonRecordCodec {
     /** Prints the record on one line. Equal records give equal text if their maps are sorted. */
     public static String text(JsonRecord record) {
         try {
-            return SharedMapper.MAPPER.writeValueAsString(record);
+            return JsonRecordObjectMapper.MAPPER.writeValueAsString(record);
         } catch (JsonProcessingException bug) {
             throw new UncheckedIOException(bug);
         }
@@ -64,7 +64,9 @@ public final class JsonRecordCodec {
      * @throws JsonProcessingException if a tree in the record is nested too deeply
      */
     public static byte[] bytes(JsonRecord record, boolean indented) throws JsonProcessingException {
-        return (indented ? SharedMapper.MAPPER.writerWithDefaultPrettyPrinter() : SharedMapper.MAPPER.writer())
+        return (indented
+                        ? JsonRecordObjectMapper.MAPPER.writerWithDefaultPrettyPrinter()
+                        : JsonRecordObjectMapper.MAPPER.writer())
                 .writeValueAsBytes(record);
     }
 }

@@ -17,7 +17,7 @@ public final class JsonTrees {
      * @throws IOException if they are no JSON
      */
     public static JsonNode parse(byte[] json) throws IOException {
-        return SharedMapper.MAPPER.readTree(json);
+        return JsonRecordObjectMapper.MAPPER.readTree(json);
     }
 
     /**
@@ -26,7 +26,7 @@ public final class JsonTrees {
      * @throws JsonProcessingException if it is no JSON
      */
     public static JsonNode parse(String json) throws JsonProcessingException {
-        return SharedMapper.MAPPER.readTree(json);
+        return JsonRecordObjectMapper.MAPPER.readTree(json);
     }
 
     /**
@@ -35,17 +35,17 @@ public final class JsonTrees {
      * @throws IOException if it cannot be read, or is no JSON
      */
     public static JsonNode parse(InputStream json) throws IOException {
-        return SharedMapper.MAPPER.readTree(json);
+        return JsonRecordObjectMapper.MAPPER.readTree(json);
     }
 
     /** Returns a new, empty object. */
     public static ObjectNode object() {
-        return SharedMapper.MAPPER.createObjectNode();
+        return JsonRecordObjectMapper.MAPPER.createObjectNode();
     }
 
     /** Returns a new, empty array. */
     public static ArrayNode array() {
-        return SharedMapper.MAPPER.createArrayNode();
+        return JsonRecordObjectMapper.MAPPER.createArrayNode();
     }
 
     /**
@@ -54,6 +54,6 @@ public final class JsonTrees {
      * @throws JsonProcessingException if the tree is nested too deeply
      */
     public static byte[] bytes(JsonNode tree) throws JsonProcessingException {
-        return SharedMapper.MAPPER.writeValueAsBytes(tree);
+        return JsonRecordObjectMapper.MAPPER.writeValueAsBytes(tree);
     }
 }

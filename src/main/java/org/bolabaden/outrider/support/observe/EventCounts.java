@@ -24,7 +24,7 @@ public final class EventCounts {
     }
 
     /** Registers the counters as metrics. */
-    public void register(DynamicSeriesMeters meters) {
+    public void register(DynamicLabelMeters meters) {
         meters.counters("outrider.events", "Events logged, by name and level.", () -> told);
         meters.counters(
                 "outrider.events.suppressed",

@@ -23,7 +23,7 @@ public final class ProcessMetrics {
     private ProcessMetrics() {}
 
     /** Registers the process metrics. */
-    public static void register(DynamicSeriesMeters meters) {
+    public static void register(DynamicLabelMeters meters) {
         meters.counter(
                 "process.cpu.seconds",
                 "CPU time that this process has taken, in seconds.",

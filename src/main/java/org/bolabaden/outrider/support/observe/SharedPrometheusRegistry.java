@@ -14,7 +14,7 @@ public class SharedPrometheusRegistry extends CollectorRegistry {
     private volatile Runnable refresh = () -> {};
 
     /** Makes the registry refresh these meters before every read, on the reader's thread. */
-    public void sample(DynamicSeriesMeters meters) {
+    public void sample(DynamicLabelMeters meters) {
         refresh = meters::refresh;
     }
 

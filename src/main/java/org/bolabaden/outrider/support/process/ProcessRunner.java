@@ -134,7 +134,7 @@ public final class ProcessRunner implements AutoCloseable {
             builder.environment().clear();
         }
         builder.environment().putAll(environment);
-        FreeDescriptorPrecheck.require();
+        FileDescriptorHeadroomCheck.require();
         Process process = builder.start();
         process.getOutputStream().close();
         return process;

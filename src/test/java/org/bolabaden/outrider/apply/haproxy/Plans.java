@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.Percent;
@@ -35,7 +35,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Builds plans for tests: a tcp service whose servers are ready, active, of weight 100, unless said otherwise. */
 public final class Plans {
-    private static final Check CHECK = new Check.Tcp(new Check.Schedule(Duration.ofSeconds(2), Duration.ofMillis(500)));
+    private static final HealthCheckDefinition CHECK = new HealthCheckDefinition.Tcp(
+            new HealthCheckDefinition.Schedule(Duration.ofSeconds(2), Duration.ofMillis(500)));
 
     private final Map<ServiceName, List<ServerPlan>> services = new LinkedHashMap<>();
     private final Set<ServiceName> exclusive = new HashSet<>();

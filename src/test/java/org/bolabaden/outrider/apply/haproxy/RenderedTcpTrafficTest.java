@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy;
-import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;
@@ -105,7 +105,7 @@ class RenderedTcpTrafficTest {
             }
         };
         try (RenderedHaproxy haproxy = web.haproxy(version, one);
-                HaproxyPlanApplier applier =
+                HaproxyReconcileLoop applier =
                         DrivenHaproxy.applier(haproxy.runtime(), event -> {}, listener, found -> 0)) {
             applier.start();
             applier.submit(haproxy.render(two));

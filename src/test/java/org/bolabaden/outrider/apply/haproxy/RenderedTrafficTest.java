@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy;
-import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
@@ -195,7 +195,7 @@ class RenderedTrafficTest {
                 backends: [{url: "http://127.0.0.2:%d"}]
             """.formatted(web.local.port(), web.peer.port(), web.peer.port());
         try (RenderedHaproxy haproxy = web.haproxy(version, services);
-                HaproxyPlanApplier applier = DrivenHaproxy.applier(
+                HaproxyReconcileLoop applier = DrivenHaproxy.applier(
                         haproxy.runtime(), event -> {}, ReconcileMetricsListener.NONE, found -> 0)) {
             assertThat(get(web.port, "one.example.org", "/")).contains("local ", "Host: one.example.org");
             assertThat(get(web.port, "far.example.org", "/"))
@@ -268,7 +268,7 @@ class RenderedTrafficTest {
                 backends: [{host: localhost, port: %d}, {host: 127.0.0.2, port: %d}]
             """.formatted(web.local.port(), web.peer.port());
         try (RenderedHaproxy haproxy = web.haproxy(version, services);
-                HaproxyPlanApplier applier = DrivenHaproxy.applier(
+                HaproxyReconcileLoop applier = DrivenHaproxy.applier(
                         haproxy.runtime(), event -> {}, ReconcileMetricsListener.NONE, found -> 0)) {
             String direct = "one.node1.example.org";
             assertThat(get(web.port, direct, "/", "X-Forwarded-Host: one.example.org"))

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
-import org.bolabaden.outrider.apply.traefik.PolledTraefikRouterPlanProvider;
+import org.bolabaden.outrider.apply.traefik.PolledRouterCoexistenceRulesProvider;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -61,7 +61,7 @@ class ConfigFileUpdateLoopTest {
         settings = files.settings();
         registry = files.registry(settings);
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
-        PolledTraefikRouterPlanProvider traefik = PolledTraefikRouterPlanProvider.asked(settings);
+        PolledRouterCoexistenceRulesProvider traefik = PolledRouterCoexistenceRulesProvider.asked(settings);
         stage = new ConfigFileUpdateLoop(
                 ProxyConfigUpdaterFactory.outputs(
                         settings,

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.files.CompositeHaproxyConfigCheck;
-import org.bolabaden.outrider.apply.haproxy.files.MachineTemplateVariables;
-import org.bolabaden.outrider.apply.render.OutputStatus.State;
+import org.bolabaden.outrider.apply.haproxy.files.Ipv6AndPreservedConfigProvider;
+import org.bolabaden.outrider.apply.render.RenderedFileStatus.State;
 import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
-import org.bolabaden.outrider.apply.render.check.PreviousOutput;
+import org.bolabaden.outrider.apply.render.check.PreviousRenderedFile;
 import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
@@ -57,7 +57,7 @@ class ConfigFileUpdaterTest {
         Path routers = node.directory.resolve("routers.yaml");
         node.checks.put(ProxyKind.HAPROXY, new RenderedConfigCheck() {
             @Override
-            public TemplateModel complete(TemplateModel model, PreviousOutput earlier) {
+            public TemplateModel complete(TemplateModel model, PreviousRenderedFile earlier) {
                 assertThat(routers).exists();
                 return model;
             }
@@ -71,7 +71,7 @@ class ConfigFileUpdaterTest {
         node.template("a.cfg", OutputsFixture.SOURCE);
         node.add(new Template("builtin:traefik-http", routers, List.of(), List.of()));
 
-        assertThat(node.all()).extracting(OutputStatus::state).containsExactly(State.LIVE, State.LIVE);
+        assertThat(node.all()).extracting(RenderedFileStatus::state).containsExactly(State.LIVE, State.LIVE);
     }
 
     @Test
@@ -88,7 +88,7 @@ class ConfigFileUpdaterTest {
         Object inode = Files.getAttribute(template.output(), "unix:ino");
 
         node.later(Duration.ofSeconds(10));
-        OutputStatus status = node.apply();
+        RenderedFileStatus status = node.apply();
 
         assertThat(status.state()).isEqualTo(State.LIVE);
         assertThat(status.since()).isEqualTo(node.now.minusSeconds(10));
@@ -122,9 +122,9 @@ class ConfigFileUpdaterTest {
         Files.writeString(Path.of(bad.input()), "{tcp.nothing}");
         node.model = TestModels.model(50, "redis");
 
-        List<OutputStatus> statuses = node.all();
+        List<RenderedFileStatus> statuses = node.all();
 
-        assertThat(statuses).extracting(OutputStatus::state).containsExactly(State.REJECTED, State.LIVE);
+        assertThat(statuses).extracting(RenderedFileStatus::state).containsExactly(State.REJECTED, State.LIVE);
         assertThat(bad.output()).hasContent("backend redis\n weight 100");
         assertThat(good.output()).hasContent("backend redis\n weight 50");
         assertThat(node.reason("output_rejected"))
@@ -267,7 +267,7 @@ class ConfigFileUpdaterTest {
                 ProxyKind.HAPROXY,
                 new CompositeHaproxyConfigCheck(
                         List.of(node.checks.get(ProxyKind.HAPROXY)),
-                        new MachineTemplateVariables(OptionalLong::empty, event -> {})));
+                        new Ipv6AndPreservedConfigProvider(OptionalLong::empty, event -> {})));
         node.restart();
         Template template =
                 node.add(new Template("builtin:haproxy-tcp", node.directory.resolve("a.cfg"), List.of(), List.of()));

@@ -9,7 +9,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.LoadedModel;
-import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
+import org.bolabaden.outrider.apply.render.model.MaintenancePagesModel;
 import org.bolabaden.outrider.apply.render.model.OneAtATimeModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -113,7 +113,7 @@ class ExposedSecretsDetectorTest {
                 plain.tcp(),
                 List.of(),
                 hop,
-                MaintenanceModel.NONE);
+                MaintenancePagesModel.NONE);
 
         node.apply();
 

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.apply.render.engine.RenderLimits;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
-import org.bolabaden.outrider.apply.render.store.OutputStore;
+import org.bolabaden.outrider.apply.render.store.RenderedFileStateStore;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -86,7 +86,7 @@ final class OutputsFixture {
         commands = new ProcessRunner();
         outputs = new ConfigFileUpdater(
                 new Renderer(rendering),
-                new OutputStore(stateDir, events::add, () -> now),
+                new RenderedFileStateStore(stateDir, events::add, () -> now),
                 checks,
                 Map.of(ProxyKind.HAPROXY, haproxy, ProxyKind.TRAEFIK, this::reload, ProxyKind.OTHER, this::reload),
                 commands,
@@ -121,11 +121,11 @@ final class OutputsFixture {
         return template;
     }
 
-    OutputStatus apply() {
+    RenderedFileStatus apply() {
         return all().getFirst();
     }
 
-    List<OutputStatus> all() {
+    List<RenderedFileStatus> all() {
         return outputs.apply(templates, template -> model, ConfigFileUpdater.Mode.NORMAL);
     }
 
@@ -138,7 +138,7 @@ final class OutputsFixture {
         return outputs.causes(now);
     }
 
-    OutputStatus force() {
+    RenderedFileStatus force() {
         return outputs.apply(templates, template -> model, ConfigFileUpdater.Mode.FORCE)
                 .getFirst();
     }
@@ -177,7 +177,7 @@ final class OutputsFixture {
     }
 
     List<Path> history(Template template) {
-        return new OutputStore(stateDir, events::add, () -> now).history(template.output());
+        return new RenderedFileStateStore(stateDir, events::add, () -> now).history(template.output());
     }
 
     void later(Duration time) {

@@ -8,10 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.bolabaden.outrider.apply.render.OutputStatus.State;
+import org.bolabaden.outrider.apply.render.RenderedFileStatus.State;
 import org.bolabaden.outrider.apply.render.engine.RenderLimits;
 import org.bolabaden.outrider.apply.render.model.HopModel;
-import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
+import org.bolabaden.outrider.apply.render.model.MaintenancePagesModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -55,9 +55,9 @@ class OutputsRunawayTest {
         Files.writeString(Path.of(bad.input()), RUNAWAY);
         node.model = TestModels.model(50, "redis");
 
-        List<OutputStatus> statuses = node.all();
+        List<RenderedFileStatus> statuses = node.all();
 
-        assertThat(statuses).extracting(OutputStatus::state).containsExactly(State.REJECTED, State.LIVE);
+        assertThat(statuses).extracting(RenderedFileStatus::state).containsExactly(State.REJECTED, State.LIVE);
         assertThat(bad.output()).hasContent("backend redis\n weight 100");
         assertThat(good.output()).hasContent("backend redis\n weight 50");
         assertThat(node.reason("output_rejected"))
@@ -123,7 +123,7 @@ class OutputsRunawayTest {
                 old.tcp(),
                 List.of(),
                 HopModel.NONE,
-                MaintenanceModel.NONE);
+                MaintenancePagesModel.NONE);
 
         assertThat(node.apply().state()).isEqualTo(State.LIVE);
     }

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.apply.render.model.HopModel;
-import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
+import org.bolabaden.outrider.apply.render.model.MaintenancePagesModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -33,7 +33,7 @@ final class RenderedHop {
                 List.of(),
                 List.of(),
                 hop,
-                MaintenanceModel.NONE);
+                MaintenancePagesModel.NONE);
         node.apply();
         String text = Files.readString(home.resolve("output"));
         return "global\n  maxconn 300\n" + text.substring(0, text.indexOf("defaults outrider:tcp"));

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.apply.render.engine.RenderLimits;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
-import org.bolabaden.outrider.apply.render.store.OutputStore;
+import org.bolabaden.outrider.apply.render.store.RenderedFileStateStore;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.process.ProcessRunner;
@@ -34,7 +34,7 @@ public final class SimulatedOutputs {
             InstantSource clock) {
         return new ConfigFileUpdater(
                 RENDERER,
-                new OutputStore(memory, events, clock),
+                new RenderedFileStateStore(memory, events, clock),
                 checks,
                 reloads,
                 commands,

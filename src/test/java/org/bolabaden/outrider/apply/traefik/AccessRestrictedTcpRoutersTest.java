@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AccessRestrictedTcpRoutersTest {
     private static final String HOST = "store.example.org";
 
-    private static RouterPlanner.Decision beside(String router, List<UserDefinedRouter> remembered) {
+    private static RouterCoexistencePlanner.Decision beside(String router, List<UserDefinedRouter> remembered) {
         TraefikSnapshot snapshot = new TraefikSnapshot(
                 Configs.file("""
                 tls: {options: {cards: {clientAuth: {clientAuthType: RequireAnyClientCert}}, modern: {minVersion: VersionTLS13}}}
@@ -27,14 +27,14 @@ class AccessRestrictedTcpRoutersTest {
                 """.formatted(router.replace("NAME", "HostSNI(`" + HOST + "`)"))),
                 Optional.empty(),
                 Optional.empty());
-        return RouterPlanner.decide(
+        return RouterCoexistencePlanner.decide(
                 List.of(Renderings.service(HOST).local(80).build()),
                 NodeSettings.Traefik.DEFAULT,
                 UserTraefikConfiguration.of(snapshot, NodeSettings.Traefik.DEFAULT),
                 remembered);
     }
 
-    private static boolean isServed(RouterPlanner.Decision decision) {
+    private static boolean isServed(RouterCoexistencePlanner.Decision decision) {
         return decision.routers().services().get(new ServiceName(HOST)).open();
     }
 
@@ -49,12 +49,12 @@ class AccessRestrictedTcpRoutersTest {
                 "rule: 'HostSNIRegexp(`^[a-z]+[.]example[.]org$`)', tls: {}, middlewares: [office]"
             })
     void aGuardedOneKeepsTheHostAndTheUserIsTold(String router) {
-        RouterPlanner.Decision decision = beside(router, List.of());
+        RouterCoexistencePlanner.Decision decision = beside(router, List.of());
 
         assertThat(isServed(decision)).isFalse();
         assertThat(decision.notes())
                 .singleElement()
-                .extracting(RouterPlanner.Note::text)
+                .extracting(RouterCoexistencePlanner.Note::text)
                 .asString()
                 .contains("your TCP router 'store@file'", "middlewares: []");
     }

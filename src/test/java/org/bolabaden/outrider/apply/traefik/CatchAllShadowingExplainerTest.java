@@ -73,7 +73,7 @@ class CatchAllShadowingExplainerTest {
                                 Drains.NONE,
                                 Instant.EPOCH))
                 .plan();
-        PolledTraefikRouterPlanProvider traefik = PolledTraefikRouterPlanProvider.asked(node);
+        PolledRouterCoexistenceRulesProvider traefik = PolledRouterCoexistenceRulesProvider.asked(node);
         Template only = node.templates().getFirst();
         rendered = new Renderer()
                 .render(

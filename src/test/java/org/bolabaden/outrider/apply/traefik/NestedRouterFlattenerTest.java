@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan.OfService;
+import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules.OfService;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
@@ -27,8 +27,8 @@ class NestedRouterFlattenerTest {
     private static final String MIDDLEWARES =
             "[{name: login@file, basicAuth: {}}, {name: strip@file, stripPrefix: {}}]";
 
-    private static RouterPlanner.Decision decide(TraefikSnapshot snapshot) {
-        return RouterPlanner.decide(
+    private static RouterCoexistencePlanner.Decision decide(TraefikSnapshot snapshot) {
+        return RouterCoexistencePlanner.decide(
                 List.of(Renderings.service(HOST).local(80).build()),
                 NodeSettings.Traefik.DEFAULT,
                 UserTraefikConfiguration.of(snapshot, NodeSettings.Traefik.DEFAULT),
@@ -41,7 +41,7 @@ class NestedRouterFlattenerTest {
         return ours(decide(new TraefikSnapshot(TraefikConfig.EMPTY, Optional.of(api), Optional.empty())));
     }
 
-    private static OfService ours(RouterPlanner.Decision decision) {
+    private static OfService ours(RouterCoexistencePlanner.Decision decision) {
         return decision.routers().services().get(new ServiceName(HOST));
     }
 
@@ -97,7 +97,8 @@ class NestedRouterFlattenerTest {
     void aFileThatCannotBeOpenedProtectsEveryHostUntilTheApiAnswers() {
         TraefikConfig files = FileConfigParser.unopened("secret.yaml");
 
-        RouterPlanner.Decision blind = decide(new TraefikSnapshot(files, Optional.empty(), Optional.empty()));
+        RouterCoexistencePlanner.Decision blind =
+                decide(new TraefikSnapshot(files, Optional.empty(), Optional.empty()));
 
         assertThat(ours(blind).open()).isFalse();
         assertThat(blind.notes()).singleElement().asString().contains("secret.yaml", "set traefik.api");

@@ -15,7 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import org.bolabaden.outrider.apply.traefik.Renderings.ServiceBuilder;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.fleet.traefik.Asking;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
@@ -99,10 +99,11 @@ class ReloadTest {
 
     @Test
     void hardlyARequestFailsWhenAPeerRefusesAndNoCheckHasNoticedYet() {
-        Check rare = new Check.Http(
-                new Check.Common(new Check.Schedule(Duration.ofHours(1), Duration.ofMillis(500))),
-                new Check.Http.Request("GET", "/_healthz", java.util.Optional.empty(), Map.of()),
-                Check.Http.Expectation.of(
+        HealthCheckDefinition rare = new HealthCheckDefinition.Http(
+                new HealthCheckDefinition.Common(
+                        new HealthCheckDefinition.Schedule(Duration.ofHours(1), Duration.ofMillis(500))),
+                new HealthCheckDefinition.Http.Request("GET", "/_healthz", java.util.Optional.empty(), Map.of()),
+                HealthCheckDefinition.Http.Expectation.of(
                         org.bolabaden.outrider.config.registry.checks.HttpStatusRanges.DEFAULT,
                         java.util.Optional.empty()),
                 Optional.empty(),

@@ -12,15 +12,15 @@ import java.util.OptionalInt;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
+import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.CachePolicy;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
@@ -33,7 +33,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.PoolOptions;
+import org.bolabaden.outrider.plan.PoolBalanceAndCheckOptions;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlans;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions;
@@ -187,10 +187,12 @@ public final class Renderings {
                         Optional.empty(),
                         Map.of(),
                         false,
-                        new PoolOptions(!forwarding.waysBack().isEmpty(), false, false, false, false, false, false))));
-        TraefikRouterPlan routers = around.map(others -> RouterPlanner.decide(services, traefik, others, List.of())
-                        .routers())
-                .orElse(TraefikRouterPlan.ALONE);
+                        new PoolBalanceAndCheckOptions(
+                                !forwarding.waysBack().isEmpty(), false, false, false, false, false, false))));
+        RouterCoexistenceRules routers = around.map(
+                        others -> RouterCoexistencePlanner.decide(services, traefik, others, List.of())
+                                .routers())
+                .orElse(RouterCoexistenceRules.ALONE);
         try {
             return new Renderer()
                     .render(
@@ -237,23 +239,23 @@ public final class Renderings {
         private Optional<CachePolicy> cache = Optional.empty();
         private UpstreamTls tls = UpstreamTls.DEFAULT;
         private Optional<List<String>> middlewares = Optional.empty();
-        private Check check = http("/_healthz");
+        private HealthCheckDefinition check = http("/_healthz");
 
         private ServiceBuilder(String name) {
             this.name = new ServiceName(name);
         }
 
-        static Check.Http http(String path) {
-            return new Check.Http(
-                    new Check.Common(schedule()),
-                    new Check.Http.Request("GET", path, Optional.empty(), Map.of()),
-                    Check.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.empty()),
+        static HealthCheckDefinition.Http http(String path) {
+            return new HealthCheckDefinition.Http(
+                    new HealthCheckDefinition.Common(schedule()),
+                    new HealthCheckDefinition.Http.Request("GET", path, Optional.empty(), Map.of()),
+                    HealthCheckDefinition.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.empty()),
                     Optional.empty(),
                     HttpVersion.HTTP_1_1);
         }
 
-        public static Check.Schedule schedule() {
-            return new Check.Schedule(Duration.ofMillis(200), Duration.ofMillis(500));
+        public static HealthCheckDefinition.Schedule schedule() {
+            return new HealthCheckDefinition.Schedule(Duration.ofMillis(200), Duration.ofMillis(500));
         }
 
         public ServiceBuilder aliases(String... names) {
@@ -282,7 +284,7 @@ public final class Renderings {
         }
 
         /** Sets the check of the backends that are added after this call. */
-        public ServiceBuilder check(Check other) {
+        public ServiceBuilder check(HealthCheckDefinition other) {
             check = other;
             return this;
         }

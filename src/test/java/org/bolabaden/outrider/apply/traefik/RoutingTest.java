@@ -16,7 +16,7 @@ import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
 import org.bolabaden.outrider.apply.traefik.Renderings.ServiceBuilder;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.CachePolicy;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -198,7 +198,7 @@ class RoutingTest {
 
     @Test
     void aVerdictInTheFileCountsAtOnce() {
-        Check tcp = new Check.Tcp(ServiceBuilder.schedule());
+        HealthCheckDefinition tcp = new HealthCheckDefinition.Tcp(ServiceBuilder.schedule());
         ServiceBuilder unchecked = service(S).check(tcp).local(local.port()).peer(peer.port());
         write(traefik, node1().with(unchecked).text());
         assertThat(who()).isEqualTo("local");
@@ -270,10 +270,10 @@ class RoutingTest {
     @Test
     void aCheckArrivesAsItIsWritten() {
         String path = "/_healthz/it's/$x/%7B%7B.y%7D%7D/(a)*;b=1,2@c:d!?q=%22&r=`".replace("`", "%60");
-        Check check = new Check.Http(
-                new Check.Common(ServiceBuilder.schedule()),
-                new Check.Http.Request("HEAD", path, Optional.of("health.example.org"), Map.of()),
-                Check.Http.Expectation.of(HttpStatusRanges.parse("404"), Optional.empty()),
+        HealthCheckDefinition check = new HealthCheckDefinition.Http(
+                new HealthCheckDefinition.Common(ServiceBuilder.schedule()),
+                new HealthCheckDefinition.Http.Request("HEAD", path, Optional.of("health.example.org"), Map.of()),
+                HealthCheckDefinition.Http.Expectation.of(HttpStatusRanges.parse("404"), Optional.empty()),
                 Optional.empty(),
                 HttpVersion.HTTP_1_1);
         local.health(404);

@@ -2,14 +2,14 @@ package org.bolabaden.outrider.apply.traefik;
 
 import java.util.Collection;
 import java.util.List;
-import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
-import org.bolabaden.outrider.apply.render.model.TraefikRouterPlanProvider;
+import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules;
+import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRulesProvider;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
 
-/** Plans Outrider's routers as {@link PolledTraefikRouterPlanProvider} does, from snapshots that the simulation hands over. */
-public final class SimulatedTraefikBeside implements TraefikRouterPlanProvider {
+/** Plans Outrider's routers as {@link PolledRouterCoexistenceRulesProvider} does, from snapshots that the simulation hands over. */
+public final class SimulatedTraefikBeside implements RouterCoexistenceRulesProvider {
 
     private UserTraefikConfiguration around = UserTraefikConfiguration.UNKNOWN;
     private List<UserDefinedRouter> guards = List.of();
@@ -20,8 +20,9 @@ public final class SimulatedTraefikBeside implements TraefikRouterPlanProvider {
     }
 
     @Override
-    public TraefikRouterPlan routers(NodeSettings configured, String registry, Collection<Service> services) {
-        RouterPlanner.Decision decision = RouterPlanner.decide(services, configured.traefik(), around, guards);
+    public RouterCoexistenceRules routers(NodeSettings configured, String registry, Collection<Service> services) {
+        RouterCoexistencePlanner.Decision decision =
+                RouterCoexistencePlanner.decide(services, configured.traefik(), around, guards);
         guards = decision.remembered();
         return decision.routers();
     }

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
@@ -72,10 +72,11 @@ class TraefiksOwnCheckTest {
     void anEdgeIsAskedForTheHostOfTheCheck() {
         String text = Renderings.on("node1.example.org")
                 .with(Renderings.service("app.example.org")
-                        .check(new Check.Http(
-                                new Check.Common(Renderings.ServiceBuilder.schedule()),
-                                new Check.Http.Request("GET", "/", Optional.of("health.example.org"), Map.of()),
-                                Check.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.empty()),
+                        .check(new HealthCheckDefinition.Http(
+                                new HealthCheckDefinition.Common(Renderings.ServiceBuilder.schedule()),
+                                new HealthCheckDefinition.Http.Request(
+                                        "GET", "/", Optional.of("health.example.org"), Map.of()),
+                                HealthCheckDefinition.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.empty()),
                                 Optional.empty(),
                                 HttpVersion.HTTP_1_1))
                         .edge("https://app.node2.example.org"))

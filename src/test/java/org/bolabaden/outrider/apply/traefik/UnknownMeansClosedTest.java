@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan.OfService;
-import org.bolabaden.outrider.apply.traefik.RouterPlanner.Decision;
+import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules.OfService;
+import org.bolabaden.outrider.apply.traefik.RouterCoexistencePlanner.Decision;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
@@ -32,7 +32,7 @@ class UnknownMeansClosedTest {
     private static Decision decide(TraefikConfig files, Optional<TraefikConfig> api) {
         UserTraefikConfiguration existing = UserTraefikConfiguration.of(
                 new TraefikSnapshot(files, api.map(one -> one.withTlsOptionsOf(files)), Optional.empty()), SETTINGS);
-        return RouterPlanner.decide(
+        return RouterCoexistencePlanner.decide(
                 List.of(Renderings.service("app.example.org").local(80).build()), SETTINGS, existing, List.of());
     }
 

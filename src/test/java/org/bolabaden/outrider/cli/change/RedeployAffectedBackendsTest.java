@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.cli.client.Json;
+import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson.Application;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
@@ -38,7 +38,7 @@ class RedeployAffectedBackendsTest {
                     """.formatted(name, node, node, node.equals("node1")));
         }
         try {
-            return Json.read(
+            return ApiJsonMapper.read(
                     new ObjectMapper().readTree("{\"name\": \"%s\", \"backends\": [%s]}".formatted(name, backends)),
                     Service.class);
         } catch (IOException wrong) {
@@ -47,7 +47,7 @@ class RedeployAffectedBackendsTest {
     }
 
     private RedeployAffectedBackends find(String name) throws IOException {
-        return RedeployAffectedBackends.find(name, services, applications, new FailedRedeployDrains(List.of()));
+        return RedeployAffectedBackends.find(name, services, applications, new DrainsLeftByFailedRedeploys(List.of()));
     }
 
     private List<String> taken(String name) throws IOException {
@@ -84,7 +84,7 @@ class RedeployAffectedBackendsTest {
                         "a",
                         List.of(service("a.example.org", "node1"), service("a.example.net", "node1")),
                         List.of(),
-                        new FailedRedeployDrains(List.of())))
+                        new DrainsLeftByFailedRedeploys(List.of())))
                 .hasMessage("'a' is ambiguous, it matches a.example.org, a.example.net: name one of them");
     }
 
@@ -101,14 +101,14 @@ class RedeployAffectedBackendsTest {
                 .toList();
 
         RedeployAffectedBackends target = RedeployAffectedBackends.find(
-                name, elsewhere, List.of(), FailedRedeployDrains.of(drains, new NodeName("node1")));
+                name, elsewhere, List.of(), DrainsLeftByFailedRedeploys.of(drains, new NodeName("node1")));
 
         assertThat(target.services()).isEqualTo(elsewhere.subList(0, 2));
         assertThat(target.leftOut()).containsExactly("shop.example.org/node1:80", "cart.example.org/node1:80");
     }
 
     private static DrainsJson.Drain failed(String site, String node, String typed) throws IOException {
-        return Json.read(
+        return ApiJsonMapper.read(
                 new ObjectMapper()
                         .valueToTree(Map.of(
                                 "target",
@@ -118,7 +118,7 @@ class RedeployAffectedBackendsTest {
                                 "by",
                                 node,
                                 "reason",
-                                FailedRedeployDrains.reason(typed))),
+                                DrainsLeftByFailedRedeploys.reason(typed))),
                 DrainsJson.Drain.class);
     }
 }

@@ -8,7 +8,7 @@ import java.io.StringWriter;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.cli.client.Json;
+import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.terminal.AlternateScreen;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
@@ -38,8 +38,8 @@ class StatusSummaryPrinterTest {
                 IntStream.range(0, 60).mapToObj(SERVICE::formatted).collect(Collectors.joining(",", "[", "]"));
         PrintWriter out = new PrintWriter(new StringWriter());
         return new StatusSummaryPrinter(
-                        Json.read(JSON.readTree(STATUS.formatted(wrong)), StatusJson.Status.class),
-                        Json.list(JSON.readTree(services), ServiceJson.Service.class))
+                        ApiJsonMapper.read(JSON.readTree(STATUS.formatted(wrong)), StatusJson.Status.class),
+                        ApiJsonMapper.list(JSON.readTree(services), ServiceJson.Service.class))
                 .lines(new Terminal(out, out, true, true, false), size);
     }
 

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.cli.client.Json;
+import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.terminal.AlternateScreen;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
@@ -51,8 +51,8 @@ class StatusWatchFrameTest {
 
     private static StatusWatchFrame status(String... services) throws Exception {
         return new StatusWatchFrame(
-                Json.read(json(STATUS), StatusJson.Status.class),
-                Json.list(json("[" + String.join(",", services) + "]"), ServiceJson.Service.class),
+                ApiJsonMapper.read(json(STATUS), StatusJson.Status.class),
+                ApiJsonMapper.list(json("[" + String.join(",", services) + "]"), ServiceJson.Service.class),
                 AT);
     }
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.apply.traefik.PolledTraefikRouterPlanProvider;
+import org.bolabaden.outrider.apply.traefik.PolledRouterCoexistenceRulesProvider;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -79,7 +79,7 @@ final class ImportedRegistry {
                                 Drains.NONE,
                                 Instant.EPOCH))
                 .plan();
-        var models = TemplateModelBuilder.of(settings, "v", plan, PolledTraefikRouterPlanProvider.asked(settings));
+        var models = TemplateModelBuilder.of(settings, "v", plan, PolledRouterCoexistenceRulesProvider.asked(settings));
         List<String> files = new ArrayList<>();
         for (var template : settings.templates()) {
             files.add(new Renderer().render(template.input(), models.apply(template)));

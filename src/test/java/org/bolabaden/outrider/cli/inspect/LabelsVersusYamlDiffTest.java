@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import org.bolabaden.outrider.cli.client.Json;
+import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson.Discovered;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** {@code outrider discovered --diff}. */
 class LabelsVersusYamlDiffTest {
     private static LabelsVersusYamlDiff of(String routes, String written) throws IOException {
-        return new LabelsVersusYamlDiff(Json.read(
+        return new LabelsVersusYamlDiff(ApiJsonMapper.read(
                 new ObjectMapper()
                         .readTree("{\"on\": true, \"routes\": [%s], \"written\": [%s]}".formatted(routes, written)),
                 Discovered.class));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import org.bolabaden.outrider.cli.client.Json;
+import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.report.api.json.ServiceJson.Service;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ class RedisPrimaryTextTest {
     private final Terminal terminal = new Terminal(out, out, false, false, false);
 
     private static Service json(String text) throws Exception {
-        return Json.read(new ObjectMapper().readTree(text), Service.class);
+        return ApiJsonMapper.read(new ObjectMapper().readTree(text), Service.class);
     }
 
     private static Service service() throws Exception {

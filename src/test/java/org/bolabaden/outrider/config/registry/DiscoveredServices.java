@@ -14,8 +14,8 @@ import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -35,9 +35,9 @@ public final class DiscoveredServices {
     private boolean http2;
     private boolean sticky;
     private boolean ownerOnly;
-    private RouteForwardingPlan.HopKind hopKind = RouteForwardingPlan.HopKind.HEADERS;
+    private ForwardingRouterSettings.HopKind hopKind = ForwardingRouterSettings.HopKind.HEADERS;
     private List<String> allowed = List.of();
-    private ReplicaMode copies = ReplicaMode.UNSAID;
+    private ReplicaTrafficPolicy copies = ReplicaTrafficPolicy.UNSAID;
     private AuthMiddlewarePresence guard = AuthMiddlewarePresence.NONE;
     private BalanceAlgorithm balance = BalanceAlgorithm.ROUNDROBIN;
 
@@ -124,16 +124,16 @@ public final class DiscoveredServices {
     }
 
     public DiscoveredServices oneAtATime() {
-        copies = ReplicaMode.ONE_AT_A_TIME;
+        copies = ReplicaTrafficPolicy.ONE_AT_A_TIME;
         return this;
     }
 
-    public DiscoveredServices by(RouteForwardingPlan.HopKind other) {
+    public DiscoveredServices by(ForwardingRouterSettings.HopKind other) {
         hopKind = other;
         return this;
     }
 
-    private RouteForwardingPlan variant(EntryPointScheme scheme, List<Backend> backends) {
+    private ForwardingRouterSettings variant(EntryPointScheme scheme, List<Backend> backends) {
         boolean here = nodes.stream().anyMatch(Node::local);
         ClientIpRequirements terms = new ClientIpRequirements(allowed, ownerOnly, false);
         Map<NodeName, URI> edges = new LinkedHashMap<>();
@@ -144,14 +144,14 @@ public final class DiscoveredServices {
                         scheme == EntryPointScheme.HTTPS
                                 ? backend.url().orElseThrow()
                                 : URI.create("http://" + backend.address())));
-        return new RouteForwardingPlan(
+        return new ForwardingRouterSettings(
                 scheme,
                 priority,
                 here ? OptionalInt.of(priority + 2) : OptionalInt.empty(),
                 List.of(),
                 Optional.empty(),
                 terms,
-                Optional.of(new RouteForwardingPlan.Guard(priority + 2, terms, List.of()))
+                Optional.of(new ForwardingRouterSettings.Guard(priority + 2, terms, List.of()))
                         .filter(_ -> here && terms.matter()),
                 edges,
                 hopKind);
@@ -166,8 +166,8 @@ public final class DiscoveredServices {
     public Service build() {
         ServiceName name = new ServiceName(host);
         List<Backend> backends = nodes.stream()
-                .map(node -> TraefikHopBackendFactory.of(
-                        new TraefikHopBackendFactory.Asked(
+                .map(node -> DiscoveredServiceBackendFactory.of(
+                        new DiscoveredServiceBackendFactory.Asked(
                                 name,
                                 host,
                                 Optional.of(path),
@@ -183,7 +183,7 @@ public final class DiscoveredServices {
                         ca,
                         TestBackends.SCHEDULE))
                 .toList();
-        List<RouteForwardingPlan> variants = Stream.of(EntryPointScheme.values())
+        List<ForwardingRouterSettings> variants = Stream.of(EntryPointScheme.values())
                 .filter(scheme -> scheme == EntryPointScheme.HTTPS ? secure : plain)
                 .map(scheme -> variant(scheme, backends))
                 .toList();

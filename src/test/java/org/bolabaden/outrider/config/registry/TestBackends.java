@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -15,7 +15,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Backends, services and registries with good defaults. */
 public final class TestBackends {
-    public static final Check.Schedule SCHEDULE = new Check.Schedule(Duration.ofSeconds(2), Duration.ofMillis(500));
+    public static final HealthCheckDefinition.Schedule SCHEDULE =
+            new HealthCheckDefinition.Schedule(Duration.ofSeconds(2), Duration.ofMillis(500));
 
     private TestBackends() {}
 
@@ -39,7 +40,7 @@ public final class TestBackends {
                 weight,
                 Optional.empty(),
                 UpstreamTls.DEFAULT,
-                new Check.Tcp(SCHEDULE));
+                new HealthCheckDefinition.Tcp(SCHEDULE));
     }
 
     /** The tcp service that these backends name. */

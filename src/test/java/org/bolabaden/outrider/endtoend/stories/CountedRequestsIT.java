@@ -176,9 +176,8 @@ class CountedRequestsIT {
         end = Instant.now().plus(RATE_INTERVAL).plusSeconds(2);
         List<Long> workers = haproxyWorkers();
         addToRegistry("tcp: {later: {port: 7001, backends: ['%s:9403']}}".formatted(other.name()));
-        eventually(() -> assertThat(haproxyWorkers()).zipSatisfy(workers, (now, old) -> assertThat(now)
-                .isPositive()
-                .isNotEqualTo(old)));
+        eventually(() -> assertThat(haproxyWorkers())
+                .zipSatisfy(workers, (now, old) -> assertThat(now).isPositive().isNotEqualTo(old)));
         // The window ends after a scrape that has seen the reload.
         Instant afterReload = Instant.now().plusSeconds(5);
         end = end.isAfter(afterReload) ? end : afterReload;
@@ -212,7 +211,10 @@ class CountedRequestsIT {
 
     private static List<Long> haproxyWorkers() {
         return fleet.nodes().stream()
-                .map(node -> node.outrider().json("/api/v1/status").at("/haproxy/pid").asLong())
+                .map(node -> node.outrider()
+                        .json("/api/v1/status")
+                        .at("/haproxy/pid")
+                        .asLong())
                 .toList();
     }
 

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
-import org.bolabaden.outrider.fleet.docker.services.ContainerServices;
+import org.bolabaden.outrider.fleet.docker.services.ContainerServiceRegistrar;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
@@ -32,7 +32,7 @@ class LocalContainerPortStatesTest {
                 new RouteUpstreamContainer(RouteUpstreamContainer.Kind.SERVERS, List.of(ports), login, mayWake);
         name = new DiscoveredBackend(
                 TestBackends.local("shop", "node1", 443)
-                        .with(ContainerServices.check(checked, NodeSettings.HealthChecks.DEFAULT.schedule())),
+                        .with(ContainerServiceRegistrar.check(checked, NodeSettings.HealthChecks.DEFAULT.schedule())),
                 "shop",
                 false,
                 false,

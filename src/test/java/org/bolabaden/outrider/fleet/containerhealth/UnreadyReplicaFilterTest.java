@@ -16,8 +16,8 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
-import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
-import org.bolabaden.outrider.fleet.docker.ContainerInTransition.Kind;
+import org.bolabaden.outrider.fleet.docker.StartingOrStoppingContainer;
+import org.bolabaden.outrider.fleet.docker.StartingOrStoppingContainer.Kind;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -37,7 +37,7 @@ class UnreadyReplicaFilterTest {
     private final Set<ServiceName> inTurns = new HashSet<>();
     private final Map<Endpoint, ConsecutiveProbeFailures> ports = new HashMap<>();
     private final UnreadyReplicaFilter gate = new UnreadyReplicaFilter(up::contains, _ -> ports);
-    private List<ContainerInTransition> changes = List.of();
+    private List<StartingOrStoppingContainer> changes = List.of();
     private Instant now = Instant.EPOCH;
 
     @BeforeEach
@@ -65,7 +65,7 @@ class UnreadyReplicaFilterTest {
     }
 
     private void docker(Kind kind, Endpoint at) {
-        changes = List.of(new ContainerInTransition(
+        changes = List.of(new StartingOrStoppingContainer(
                 kind, now, Set.of("shop@docker shop.example.org"), Set.of(), Set.of(at.host())));
         follow();
     }

@@ -38,7 +38,7 @@ class RequestRouterMatcherAtHomeTest {
 
     private String explain(String request, Report... reports) throws ConfigurationException {
         return new RequestRouterMatcher(
-                        SharedServicesFixture.state(directory, "", reports), home, RequestToExplain.of(request))
+                        SharedServicesFixture.state(directory, "", reports), home, RouteLookupRequest.of(request))
                 .taker()
                 .map(taker -> switch (taker) {
                     case RequestDestination.OfService service -> service.name().value();

@@ -21,8 +21,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.advertised.XForwardedForHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
@@ -68,7 +68,7 @@ class RequestRouterMatcherTest {
     void theHighestRouterWhoseRuleTakesTheRequestIsNamed(String asked, String named, @TempDir Path directory)
             throws Exception {
         Optional<RequestDestination> taker =
-                new RequestRouterMatcher(state(directory, OFFERS), List.of(), RequestToExplain.of(asked)).taker();
+                new RequestRouterMatcher(state(directory, OFFERS), List.of(), RouteLookupRequest.of(asked)).taker();
 
         switch (taker.orElse(new RequestDestination.OtherRouter("nothing"))) {
             case RequestDestination.OfService service ->
@@ -87,14 +87,14 @@ class RequestRouterMatcherTest {
                 List.of(Offers.route(SHOP)
                         .with(
                                 EntryPointScheme.HTTP,
-                                new AdvertisedRouter(24, 24, "", NonProxyProtocolHopConditions.NONE))),
+                                new AdvertisedRouter(24, 24, "", XForwardedForHopRequirements.NONE))),
                 List.of(),
                 List.of(),
                 Optional.empty(),
                 Optional.empty());
         ConfigWithDiscoveredServices state = state(directory, Map.of(HERE, redirecting));
 
-        assertThat(new RequestRouterMatcher(state, List.of(), RequestToExplain.of(SHOP + "/")).taker())
+        assertThat(new RequestRouterMatcher(state, List.of(), RouteLookupRequest.of(SHOP + "/")).taker())
                 .hasValue(new RequestDestination.OfService(new ServiceName(SHOP)));
     }
 

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
@@ -32,8 +32,8 @@ public final class Claims {
     private String host = SHOP;
     private String path = "";
     private final Map<EntryPointScheme, Integer> priorities = new EnumMap<>(Map.of(EntryPointScheme.HTTPS, 30));
-    private Claim.Guard guard = Claim.Guard.NONE;
-    private ReplicaMode copies = ReplicaMode.UNSAID;
+    private HostOrPortClaim.Guard guard = HostOrPortClaim.Guard.NONE;
+    private ReplicaTrafficPolicy copies = ReplicaTrafficPolicy.UNSAID;
     private Optional<Instant> gone = Optional.empty();
 
     private Claims(NodeName node, String application, int minute) {
@@ -47,8 +47,8 @@ public final class Claims {
         return new Claims(node, application, minute);
     }
 
-    static Claim published(NodeName node, int minute) {
-        return Claim.published(SHOP, node, at(minute), Optional.empty());
+    static HostOrPortClaim published(NodeName node, int minute) {
+        return HostOrPortClaim.published(SHOP, node, at(minute), Optional.empty());
     }
 
     static Instant at(int minute) {
@@ -93,16 +93,16 @@ public final class Claims {
         return this;
     }
 
-    Claims guard(Claim.Guard other) {
+    Claims guard(HostOrPortClaim.Guard other) {
         guard = other;
         return this;
     }
 
     Claims login() {
-        return guard(new Claim.Guard(List.of(), AuthMiddlewarePresence.LOGIN, false));
+        return guard(new HostOrPortClaim.Guard(List.of(), AuthMiddlewarePresence.LOGIN, false));
     }
 
-    Claims copies(ReplicaMode other) {
+    Claims copies(ReplicaTrafficPolicy other) {
         copies = other;
         return this;
     }
@@ -112,17 +112,17 @@ public final class Claims {
         return this;
     }
 
-    Claim build() {
-        return new Claim(
+    HostOrPortClaim build() {
+        return new HostOrPortClaim(
                 new HostNameOrWildcard(host),
                 0,
                 node,
                 host + " " + application,
-                Claim.Asker.router(Claim.Source.TRAEFIK, application, application),
-                new Claim.Requests(host + path, path.isEmpty(), path.isEmpty(), Map.copyOf(priorities)),
+                HostOrPortClaim.Asker.router(HostOrPortClaim.Source.TRAEFIK, application, application),
+                new HostOrPortClaim.Requests(host + path, path.isEmpty(), path.isEmpty(), Map.copyOf(priorities)),
                 guard,
                 copies,
-                Claim.Sharing.SHARED,
+                HostOrPortClaim.Sharing.SHARED,
                 at(minute),
                 gone);
     }

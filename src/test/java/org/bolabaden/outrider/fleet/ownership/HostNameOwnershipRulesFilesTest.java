@@ -35,7 +35,7 @@ class HostNameOwnershipRulesFilesTest {
     @Test
     void aServiceWithBackendsHasItsHostWhateverLabelsSay() throws Exception {
         HostNameOwnershipRules owners = owners("http: {shop.example.org: {backends: ['cedar:8080']}}");
-        Claim blog = of(BIRCH, "blog", 1).host("blog.example.org").build();
+        HostOrPortClaim blog = of(BIRCH, "blog", 1).host("blog.example.org").build();
 
         HostNameOwnership ownership = owners.of(List.of(of(BIRCH, "shop", 1).build(), blog));
 

@@ -16,7 +16,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /** What holds for any claims, of few applications, paths and times so that they meet. */
@@ -26,8 +26,8 @@ class HostNameOwnershipRulesPropertiesTest {
     private static final int LAST_MINUTE = 6;
 
     /** A node's Traefik has each router once, and one router for each rule. */
-    private static List<Claim> claims(Random random) {
-        List<Claim> claims = new ArrayList<>();
+    private static List<HostOrPortClaim> claims(Random random) {
+        List<HostOrPortClaim> claims = new ArrayList<>();
         for (NodeName node : NODES) {
             Stream.of("", "/admin")
                     .filter(any -> random.nextInt(3) > 0)
@@ -39,17 +39,17 @@ class HostNameOwnershipRulesPropertiesTest {
         return claims;
     }
 
-    private static Claim routed(NodeName node, String path, Random random) {
+    private static HostOrPortClaim routed(NodeName node, String path, Random random) {
         int application = random.nextInt(3);
         Claims claim = Claims.of(node, "app" + application + path, random.nextInt(LAST_MINUTE))
                 .priority(30 + random.nextInt(2))
                 .path(path)
                 .guard(List.of(
-                                Claim.Guard.NONE,
-                                new Claim.Guard(List.of(), AuthMiddlewarePresence.LOGIN, false),
-                                new Claim.Guard(List.of("10.0.0.0/8"), AuthMiddlewarePresence.NONE, true))
+                                HostOrPortClaim.Guard.NONE,
+                                new HostOrPortClaim.Guard(List.of(), AuthMiddlewarePresence.LOGIN, false),
+                                new HostOrPortClaim.Guard(List.of("10.0.0.0/8"), AuthMiddlewarePresence.NONE, true))
                         .get(application))
-                .copies(ReplicaMode.values()[random.nextInt(3)]);
+                .copies(ReplicaTrafficPolicy.values()[random.nextInt(3)]);
         return (random.nextInt(6) == 0 ? claim.gone(LAST_MINUTE) : claim).build();
     }
 
@@ -60,15 +60,15 @@ class HostNameOwnershipRulesPropertiesTest {
         return new HostNameOwnershipRules(files, random.nextBoolean() ? alderIsDead : DeadAndRenamedNodes.ALL_ALIVE);
     }
 
-    private static List<Claim> serving(HostNameOwnership ownership) {
+    private static List<HostOrPortClaim> serving(HostNameOwnership ownership) {
         return ownership.served().stream().flatMap(List::stream).toList();
     }
 
     @Property(tries = 3000, seed = "1")
     void allNodesThatHeardTheSameDecideTheSame(@ForAll Random random) {
-        List<Claim> claims = claims(random);
+        List<HostOrPortClaim> claims = claims(random);
         HostNameOwnershipRules owners = owners(random);
-        List<Claim> otherwise = new ArrayList<>(claims);
+        List<HostOrPortClaim> otherwise = new ArrayList<>(claims);
         Collections.shuffle(otherwise, random);
 
         assertThat(owners.of(otherwise)).isEqualTo(owners.of(claims));
@@ -76,26 +76,28 @@ class HostNameOwnershipRulesPropertiesTest {
 
     @Property(tries = 3000, seed = "2")
     void eachRunningClaimServesOrIsToldWhyNotAndOneKindOfLabelServes(@ForAll Random random) {
-        List<Claim> claims = claims(random);
+        List<HostOrPortClaim> claims = claims(random);
         HostNameOwnershipRules owners = owners(random);
         HostNameOwnership ownership = owners.of(claims);
         List<NodeName> listed = owners.files().discovery().of(Claims.SHOP).nodes();
 
         assertThat(Stream.concat(
-                        serving(ownership).stream().filter(Claim::runs),
+                        serving(ownership).stream().filter(HostOrPortClaim::runs),
                         ownership.refused().stream().map(RejectedHostNameClaim::claim)))
                 .containsExactlyInAnyOrderElementsOf(
-                        claims.stream().filter(Claim::runs).toList());
-        assertThat(serving(ownership).stream().map(Claim::source).distinct()).hasSizeLessThan(2);
+                        claims.stream().filter(HostOrPortClaim::runs).toList());
+        assertThat(serving(ownership).stream().map(HostOrPortClaim::source).distinct())
+                .hasSizeLessThan(2);
         assertThat(serving(ownership)).allMatch(claim -> listed.isEmpty() || listed.contains(claim.node()));
     }
 
     @Property(tries = 3000, seed = "3")
     void aNewContainerOfAnotherKindOrUnderTheSameRuleTakesNothingFromALivingOwner(@ForAll Random random) {
-        List<Claim> claims = claims(random).stream().filter(Claim::runs).toList();
+        List<HostOrPortClaim> claims =
+                claims(random).stream().filter(HostOrPortClaim::runs).toList();
         HostNameOwnershipRules owners = new HostNameOwnershipRules(Claims.registry(), DeadAndRenamedNodes.ALL_ALIVE);
         NodeName elm = new NodeName("elm");
-        Claim newest = random.nextBoolean()
+        HostOrPortClaim newest = random.nextBoolean()
                 ? Claims.published(elm, LAST_MINUTE)
                 : Claims.of(elm, "app" + random.nextInt(3), LAST_MINUTE).build();
 
@@ -106,9 +108,9 @@ class HostNameOwnershipRulesPropertiesTest {
 
     @Property(tries = 10_000, seed = "4")
     void aDeathAloneGivesNoGuardedRequestsToAnotherApplication(@ForAll Random random) {
-        List<Claim> claims = claims(random);
+        List<HostOrPortClaim> claims = claims(random);
         DeadAndRenamedNodes death = new DeadAndRenamedNodes(Map.of(ALDER, Claims.at(LAST_MINUTE)), Map.of());
-        List<Claim> guarded =
+        List<HostOrPortClaim> guarded =
                 serving(new HostNameOwnershipRules(Claims.registry(), DeadAndRenamedNodes.ALL_ALIVE).of(claims))
                         .stream()
                         .filter(claim -> claim.isGuarded() && claim.runs())
@@ -120,9 +122,9 @@ class HostNameOwnershipRulesPropertiesTest {
 
     @Property(tries = 10_000, seed = "5")
     void aRescueAfterTheDeathOfTheOnlyOwnerServes(@ForAll Random random) {
-        List<Claim> claims = new ArrayList<>(claims(random));
+        List<HostOrPortClaim> claims = new ArrayList<>(claims(random));
         claims.removeIf(claim -> !claim.node().equals(ALDER));
-        Claim rescue = Claims.of(BIRCH, "rescue", LAST_MINUTE + 1)
+        HostOrPortClaim rescue = Claims.of(BIRCH, "rescue", LAST_MINUTE + 1)
                 .priority(20 + random.nextInt(20))
                 .build();
         claims.add(rescue);

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,17 +26,17 @@ class HostNameOwnershipRulesTest {
         nodes = new DeadAndRenamedNodes(Map.of(ALDER, Claims.at(minute)), Map.of());
     }
 
-    private HostNameOwnership decide(Claim... claims) {
+    private HostNameOwnership decide(HostOrPortClaim... claims) {
         return new HostNameOwnershipRules(files, nodes).of(List.of(claims));
     }
 
-    private List<Claim> serving(Claim... claims) {
+    private List<HostOrPortClaim> serving(HostOrPortClaim... claims) {
         return decide(claims).served().stream().flatMap(List::stream).toList();
     }
 
     @Test
     void theOlderKindOfLabelKeepsTheWholeHost() {
-        Claim path = of(ALDER, "api", 1).path("/api").build();
+        HostOrPortClaim path = of(ALDER, "api", 1).path("/api").build();
 
         assertThat(serving(path, published(BIRCH, 2))).containsExactly(path);
         assertThat(serving(path, published(BIRCH, 0))).containsExactly(published(BIRCH, 0));
@@ -45,9 +45,9 @@ class HostNameOwnershipRulesTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 2, 4})
     void aRedirectThatTwoNodesShareIsNoContestWhicheverNodeCameFirst(int minute) {
-        Claim higher = of(ALDER, "shop", 1).priority(56).build();
-        Claim lower = of(CEDAR, "other", 3).priority(27).plain(27).build();
-        Claim withBothContainers =
+        HostOrPortClaim higher = of(ALDER, "shop", 1).priority(56).build();
+        HostOrPortClaim lower = of(CEDAR, "other", 3).priority(27).plain(27).build();
+        HostOrPortClaim withBothContainers =
                 of(BIRCH, "shop", minute).priority(56).plain(27).build();
 
         assertThat(serving(higher, withBothContainers, lower))
@@ -56,7 +56,7 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void plainRoutersOfEqualPriorityContestANameUnlessBothApplicationsServeHttps() {
-        Claim older = of(ALDER, "shop", 1).plain(27).build();
+        HostOrPortClaim older = of(ALDER, "shop", 1).plain(27).build();
         Claims younger = of(BIRCH, "other", 2).withoutHttps();
 
         assertThat(serving(older, younger.plain(27).build())).containsExactly(older);
@@ -67,8 +67,8 @@ class HostNameOwnershipRulesTest {
     @ValueSource(booleans = {false, true})
     void anOlderRouterForPlainHttpLeavesHttpsToTheContainerThatServesIt(boolean listed) {
         files = listed ? Claims.registry(ALDER, BIRCH) : Claims.registry();
-        Claim plain = of(ALDER, "landing", 1).withoutHttps().plain(27).build();
-        Claim both = of(BIRCH, "shop", 2).login().plain(27).build();
+        HostOrPortClaim plain = of(ALDER, "landing", 1).withoutHttps().plain(27).build();
+        HostOrPortClaim both = of(BIRCH, "shop", 2).login().plain(27).build();
 
         assertThat(serving(plain, both)).containsExactly(plain, both.at(EntryPointScheme.HTTPS));
         assertThat(decide(plain, both).refused()).singleElement().satisfies(refusal -> {
@@ -79,7 +79,7 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void aGuardedHostDoesNotFallToTheOtherKindOfLabelWhileItsContainerRestarts() {
-        Claim restarting = of(ALDER, "shop", 1).login().gone(5).build();
+        HostOrPortClaim restarting = of(ALDER, "shop", 1).login().gone(5).build();
 
         assertThat(serving(restarting, published(BIRCH, 2))).containsExactly(restarting);
         assertThat(serving(restarting, published(BIRCH, 6))).containsExactly(published(BIRCH, 6));
@@ -87,8 +87,8 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void aCopyWithoutTheLoginDoesNotGetTheNameWhileTheOwnerRestartsUnlessItWasStartedToReplaceIt() {
-        Claim restarting = of(ALDER, "shop", 1).login().gone(5).build();
-        Claim replacement = of(BIRCH, "shop", 6).build();
+        HostOrPortClaim restarting = of(ALDER, "shop", 1).login().gone(5).build();
+        HostOrPortClaim replacement = of(BIRCH, "shop", 6).build();
 
         assertThat(serving(restarting, of(BIRCH, "shop", 2).build())).containsExactly(restarting);
         assertThat(serving(restarting, replacement)).containsExactly(replacement);
@@ -96,9 +96,9 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void aGuardedTwinInheritsAnAgeAboveThatOfTheRivalWhichHadLost() {
-        Claim owner = of(ALDER, "shop", 1).login().build();
-        Claim rival = of(BIRCH, "shop", 2).build();
-        Claim twin = of(CEDAR, "shop", 3).login().build();
+        HostOrPortClaim owner = of(ALDER, "shop", 1).login().build();
+        HostOrPortClaim rival = of(BIRCH, "shop", 2).build();
+        HostOrPortClaim twin = of(CEDAR, "shop", 3).login().build();
 
         HostNameOwnership decided = decide(owner, rival, twin);
 
@@ -111,10 +111,10 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void aCopyWithoutTheLoginDoesNotGetTheNameWhenTheOwnerLeavesItToAYoungerTwin() {
-        Claim stopped = of(ALDER, "shop", 1).login().gone(5).build();
-        Claim open = of(BIRCH, "shop", 2).build();
-        Claim twin = of(CEDAR, "shop", 3).login().build();
-        Claim moved = of(CEDAR, "store", 6).login().build();
+        HostOrPortClaim stopped = of(ALDER, "shop", 1).login().gone(5).build();
+        HostOrPortClaim open = of(BIRCH, "shop", 2).build();
+        HostOrPortClaim twin = of(CEDAR, "shop", 3).login().build();
+        HostOrPortClaim moved = of(CEDAR, "store", 6).login().build();
 
         assertThat(serving(stopped, open, twin)).containsExactly(twin);
         assertThat(serving(stopped, open, moved)).containsExactly(moved);
@@ -122,8 +122,8 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void aCopyWithoutTheLoginJoinsNoPoolEvenOnAListedNodeOrAfterTheOwnersDeath() {
-        Claim guarded = of(ALDER, "shop", 1).login().build();
-        Claim open = of(BIRCH, "shop", 2).build();
+        HostOrPortClaim guarded = of(ALDER, "shop", 1).login().build();
+        HostOrPortClaim open = of(BIRCH, "shop", 2).build();
         assertThat(serving(guarded, open)).containsExactly(guarded);
 
         alderDiesAt(5);
@@ -135,8 +135,8 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void routersForDifferentPathsOfAHostServeFromDifferentNodes() {
-        Claim whole = of(ALDER, "mesh", 1).build();
-        Claim path = of(BIRCH, "ui", 2).path("/ui").build();
+        HostOrPortClaim whole = of(ALDER, "mesh", 1).build();
+        HostOrPortClaim path = of(BIRCH, "ui", 2).path("/ui").build();
 
         assertThat(serving(whole, path)).containsExactly(whole, path);
     }
@@ -144,8 +144,8 @@ class HostNameOwnershipRulesTest {
     @Test
     void nodesOfServicesYamlBindEveryRuleAndEveryKindOfLabel() {
         files = Claims.registry(CEDAR);
-        Claim listed = of(CEDAR, "shop", 9).build();
-        Claim path = of(ALDER, "api", 1).path("/api").build();
+        HostOrPortClaim listed = of(CEDAR, "shop", 9).build();
+        HostOrPortClaim path = of(ALDER, "api", 1).path("/api").build();
 
         assertThat(serving(listed, path, published(BIRCH, 0))).containsExactly(listed);
         assertThat(serving(of(ALDER, "shop", 1).build())).isEmpty();
@@ -162,8 +162,9 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void aHostWithAnotherNodesNameIsRefusedUnlessThatIsItsDomain() {
-        Claim foreign = of(BIRCH, "logs", 1).host("logs.alder.example.org").build();
-        Claim inDomain = of(BIRCH, "logs", 1).host("logs.alder.org").build();
+        HostOrPortClaim foreign =
+                of(BIRCH, "logs", 1).host("logs.alder.example.org").build();
+        HostOrPortClaim inDomain = of(BIRCH, "logs", 1).host("logs.alder.org").build();
 
         assertThat(serving(foreign, inDomain)).containsExactly(inDomain);
         assertThat(decide(foreign).refused().getFirst().reason()).contains("the node alder", "nodes: [birch]");
@@ -171,8 +172,8 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void aContainerThatIsStartedAfterANodesDeathGetsItsNameWhateverItIsCalled() {
-        Claim dead = of(ALDER, "shop", 1).login().priority(50).build();
-        Claim rescue = of(BIRCH, "shop-rescue", 6).build();
+        HostOrPortClaim dead = of(ALDER, "shop", 1).login().priority(50).build();
+        HostOrPortClaim rescue = of(BIRCH, "shop-rescue", 6).build();
         alderDiesAt(5);
 
         assertThat(serving(dead, rescue)).containsExactly(rescue);
@@ -180,7 +181,7 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void anOpenNameOfADeadNodePassesToTheApplicationThatHadLostIt() {
-        Claim waiting = of(BIRCH, "other", 2).build();
+        HostOrPortClaim waiting = of(BIRCH, "other", 2).build();
         alderDiesAt(5);
 
         assertThat(serving(of(ALDER, "shop", 1).build(), waiting)).containsExactly(waiting);
@@ -188,9 +189,9 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void aGuardedNameOfADeadNodeDoesNotPassToTheApplicationThatHadLostIt() {
-        Claim dead = of(ALDER, "shop", 1).login().build();
-        Claim waiting = of(BIRCH, "other", 2).build();
-        Claim rescue = of(CEDAR, "shop-rescue", 6).login().build();
+        HostOrPortClaim dead = of(ALDER, "shop", 1).login().build();
+        HostOrPortClaim waiting = of(BIRCH, "other", 2).build();
+        HostOrPortClaim rescue = of(CEDAR, "shop-rescue", 6).login().build();
         alderDiesAt(5);
 
         assertThat(serving(dead, waiting)).containsExactly(dead);
@@ -201,8 +202,8 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void aGuardedPathOfADeadNodeDoesNotFallToARouterForTheWholeHost() {
-        Claim admin = of(ALDER, "admin", 1).path("/admin").login().build();
-        Claim rescue = of(BIRCH, "shop", 6).build();
+        HostOrPortClaim admin = of(ALDER, "admin", 1).path("/admin").login().build();
+        HostOrPortClaim rescue = of(BIRCH, "shop", 6).build();
         alderDiesAt(5);
 
         assertThat(serving(admin, rescue)).containsExactly(admin, rescue);
@@ -210,8 +211,8 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void aDeadNodesLivingTwinKeepsTheName() {
-        Claim dead = of(ALDER, "shop", 1).build();
-        Claim twin = of(CEDAR, "shop", 3).build();
+        HostOrPortClaim dead = of(ALDER, "shop", 1).build();
+        HostOrPortClaim twin = of(CEDAR, "shop", 3).build();
         alderDiesAt(5);
 
         assertThat(serving(dead, of(BIRCH, "other", 2).build(), twin)).containsExactly(dead, twin);
@@ -219,9 +220,12 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void copiesTakeTurnsByAgeOrInTheOrderOfNodes() {
-        Claim older = of(CEDAR, "ledger", 1).copies(ReplicaMode.ONE_AT_A_TIME).build();
-        Claim newer =
-                of(ALDER, "ledger-spare", 2).copies(ReplicaMode.ONE_AT_A_TIME).build();
+        HostOrPortClaim older = of(CEDAR, "ledger", 1)
+                .copies(ReplicaTrafficPolicy.ONE_AT_A_TIME)
+                .build();
+        HostOrPortClaim newer = of(ALDER, "ledger-spare", 2)
+                .copies(ReplicaTrafficPolicy.ONE_AT_A_TIME)
+                .build();
 
         assertThat(decide(newer, older).served()).containsExactly(List.of(older, newer));
         files = Claims.registry(ALDER, CEDAR);
@@ -238,6 +242,7 @@ class HostNameOwnershipRulesTest {
 
         assertThat(owners.served())
                 .hasSize(2)
-                .allSatisfy(twins -> assertThat(twins).extracting(Claim::node).containsExactly(BIRCH, ALDER));
+                .allSatisfy(twins ->
+                        assertThat(twins).extracting(HostOrPortClaim::node).containsExactly(BIRCH, ALDER));
     }
 }

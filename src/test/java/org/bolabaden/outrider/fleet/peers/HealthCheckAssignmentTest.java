@@ -16,7 +16,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.TestBackends;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.junit.jupiter.api.Test;
@@ -167,7 +167,8 @@ class HealthCheckAssignmentTest {
                 plain.weight(),
                 plain.url(),
                 plain.upstreamTls(),
-                new Check.Tcp(new Check.Schedule(Duration.ofMinutes(2), Duration.ofSeconds(1))));
+                new HealthCheckDefinition.Tcp(
+                        new HealthCheckDefinition.Schedule(Duration.ofMinutes(2), Duration.ofSeconds(1))));
         Set<NodeName> others = nodes(1000);
 
         assertThat(IntStream.range(0, 10)

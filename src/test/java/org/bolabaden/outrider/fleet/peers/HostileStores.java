@@ -41,8 +41,8 @@ public final class HostileStores {
         }
         boolean any = false;
         for (JsonNode pair : answer.path("kvs")) {
-            any |= PeerStoreClient.node(Etcd.text(pair.path("key"))).isPresent();
-            any |= word(Etcd.text(pair.path("value"))).accepted();
+            any |= PeerStoreClient.node(EtcdClient.text(pair.path("key"))).isPresent();
+            any |= word(EtcdClient.text(pair.path("value"))).accepted();
         }
         return Reading.of(any);
     }

@@ -12,7 +12,7 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.ContainerNameAndImage;
-import org.bolabaden.outrider.fleet.routing.ServiceContainers;
+import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.DrainTarget;
@@ -57,7 +57,7 @@ class NodeReportJsonTest {
                                 new DrainId(new DrainTarget.OfNode(ONE), TWO, NOW),
                                 new RemainingSessions(Optional.empty(), false)),
                         Map.of(TWO, true, new NodeName("node3"), false))
-                .running(new ServiceContainers(Map.of(
+                .running(new ContainerNamesByService(Map.of(
                         "wiki",
                         List.of(
                                 new ContainerNameAndImage("wiki-1", Optional.of("wiki:2")),

@@ -170,7 +170,7 @@ final class DecidingNode {
                 PassthroughObservedState.NONE,
                 Drains.NONE,
                 now);
-        RoutingDecision decided = FleetRouting.decide(facts, memory);
+        RoutingDecision decided = FleetRoutingCalculator.decide(facts, memory);
         memory = decided.memory();
         return decided;
     }

@@ -20,9 +20,9 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
-import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
-import org.bolabaden.outrider.fleet.gone.GoneServices;
-import org.bolabaden.outrider.fleet.gone.GoneServicesFile;
+import org.bolabaden.outrider.fleet.gone.FleetMissingServiceNotices;
+import org.bolabaden.outrider.fleet.gone.MissingServices;
+import org.bolabaden.outrider.fleet.gone.MissingServicesFile;
 import org.bolabaden.outrider.fleet.routing.names.RequestedHostOrPort;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
@@ -151,14 +151,14 @@ class GoneServicesTest {
 
         void restart() throws Exception {
             Path state = Files.createTempDirectory(directory, "state");
-            FleetGoneServiceNotices saved =
+            FleetMissingServiceNotices saved =
                     last.discovered().orElseThrow().saved().gone();
-            GoneServicesFile.write(state, saved);
-            assertThat(GoneServicesFile.read(state)).isEqualTo(saved);
+            MissingServicesFile.write(state, saved);
+            assertThat(MissingServicesFile.read(state)).isEqualTo(saved);
             last = node.restarted(last, now).unread().decides(now);
         }
 
-        GoneServices gone() {
+        MissingServices gone() {
             return last.planned().gone();
         }
 

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
-import org.bolabaden.outrider.apply.traefik.PolledTraefikRouterPlanProvider;
+import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules;
+import org.bolabaden.outrider.apply.traefik.PolledRouterCoexistenceRulesProvider;
 import org.bolabaden.outrider.apply.traefik.Renderings;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -60,7 +60,7 @@ class TraefikPollerTest {
             NodeSettings settings = new ConfigurationDirectory(directory, Map.of()).settings();
             Configuration configuration = new Configuration(settings, Registry.EMPTY, Instant.EPOCH);
             List<TraefikConfig> discovered = new CopyOnWriteArrayList<>();
-            PolledTraefikRouterPlanProvider planner = PolledTraefikRouterPlanProvider.following(
+            PolledRouterCoexistenceRulesProvider planner = PolledRouterCoexistenceRulesProvider.following(
                     new ApiHealth(event -> {}), () -> settings, () -> {}, event -> {});
             try (TraefikPoller poller = new TraefikPoller(
                     () -> configuration,
@@ -80,7 +80,7 @@ class TraefikPollerTest {
                                 && discovered.getLast().tcp().routers().containsKey("db@rest")
                                 && discovered.getLast().http().routers().containsKey("app@rest"));
 
-                TraefikRouterPlan ours = planner.routers(
+                RouterCoexistenceRules ours = planner.routers(
                         settings,
                         "v1",
                         List.of(Renderings.service("app.example.org").local(80).build()));

@@ -34,7 +34,7 @@ class TraefikProbeRateLimiterTest {
             answersAfter(90);
             assertThat(budget.spend(Cost.HANDSHAKE)).isZero();
         }
-        assertThat(budget.speed()).isEqualTo(RecentTraefikLatency.PROMPT);
+        assertThat(budget.speed()).isEqualTo(TraefikResponsiveness.PROMPT);
     }
 
     @Test
@@ -87,25 +87,25 @@ class TraefikProbeRateLimiterTest {
     void anEdgeIsSlowFromItsThirdLateAnswerUntilItGivesNoMore() {
         answersAfter(600);
         answersAfter(600);
-        assertThat(budget.speed()).isEqualTo(RecentTraefikLatency.PROMPT);
+        assertThat(budget.speed()).isEqualTo(TraefikResponsiveness.PROMPT);
 
         answersAfter(600);
         answersAfter(1);
-        assertThat(budget.speed()).isEqualTo(RecentTraefikLatency.SLOW);
+        assertThat(budget.speed()).isEqualTo(TraefikResponsiveness.SLOW);
 
         now += millis(8_000);
-        assertThat(budget.speed()).isEqualTo(RecentTraefikLatency.PROMPT);
+        assertThat(budget.speed()).isEqualTo(TraefikResponsiveness.PROMPT);
     }
 
     @Test
     void anEdgeThatHasStoodStillOnceIsNotSlow() {
         timesOut();
-        assertThat(budget.speed()).isEqualTo(RecentTraefikLatency.STALLED);
+        assertThat(budget.speed()).isEqualTo(TraefikResponsiveness.STALLED);
 
         for (int waitedTogether = 0; waitedTogether < 5; waitedTogether++) {
             budget.answered(millis(4_000));
         }
-        assertThat(budget.speed()).isEqualTo(RecentTraefikLatency.PROMPT);
+        assertThat(budget.speed()).isEqualTo(TraefikResponsiveness.PROMPT);
     }
 
     @Test
@@ -118,7 +118,7 @@ class TraefikProbeRateLimiterTest {
         budget.missed();
 
         assertThat(budget.isBehind()).isFalse();
-        assertThat(budget.speed()).isEqualTo(RecentTraefikLatency.PROMPT);
+        assertThat(budget.speed()).isEqualTo(TraefikResponsiveness.PROMPT);
     }
 
     @Test

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
-import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdateMessage;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
@@ -63,7 +63,7 @@ final class FollowingStage implements AutoCloseable {
 
             @Override
             public void onNext(Message<?> message) {
-                stage.heard((SentinelUpdateMessage) message.getPayload());
+                stage.heard((SentinelObservationMessage) message.getPayload());
             }
 
             @Override

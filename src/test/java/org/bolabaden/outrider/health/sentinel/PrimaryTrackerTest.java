@@ -15,8 +15,8 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
-import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
-import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdateMessage;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelObservation;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
@@ -71,13 +71,13 @@ class PrimaryTrackerTest {
         board.follow(List.of(watches), now);
     }
 
-    private void signal(SentinelUpdate signal) {
-        board.accept(new SentinelUpdateMessage(SERVICE, signal))
+    private void signal(SentinelObservation signal) {
+        board.accept(new SentinelObservationMessage(SERVICE, signal))
                 .ifPresent(step -> seen.addAll(PrimaryEvents.seen(step)));
     }
 
     private void names(int sentinel, Endpoint primary, int epoch) {
-        signal(new SentinelUpdate.Viewed(
+        signal(new SentinelObservation.Viewed(
                 now,
                 sentinel(sentinel),
                 PLACES.get(sentinel),
@@ -86,7 +86,7 @@ class PrimaryTrackerTest {
     }
 
     private void master(Endpoint backend) {
-        signal(new SentinelUpdate.Answered(now, backend, new RedisRole.Master(), now));
+        signal(new SentinelObservation.Answered(now, backend, new RedisRole.Master(), now));
     }
 
     private void allName(Endpoint primary, int epoch) {
@@ -104,7 +104,7 @@ class PrimaryTrackerTest {
 
     private void later(Duration time) {
         now = now.plus(time);
-        signal(new SentinelUpdate.Ticked(now));
+        signal(new SentinelObservation.Ticked(now));
     }
 
     private Primary primary() {
@@ -186,7 +186,7 @@ class PrimaryTrackerTest {
         assertThat(news()).extracting(Event::name).containsExactly("primary_offered");
         assertThat(news()).isEmpty();
 
-        signal(new SentinelUpdate.Heard(
+        signal(new SentinelObservation.Heard(
                 now, sentinel(0), PLACES.get(0), new SentinelEvent.SubjectivelyDown("redis-main", true)));
         later(Duration.ofMillis(400));
         master(B);
@@ -218,9 +218,9 @@ class PrimaryTrackerTest {
     void aPrimaryThatIsBackEndsWhatBegan() {
         follow(following("redis-main"));
         offered(A, 0);
-        signal(new SentinelUpdate.Heard(
+        signal(new SentinelObservation.Heard(
                 now, sentinel(0), PLACES.get(0), new SentinelEvent.SubjectivelyDown("redis-main", true)));
-        signal(new SentinelUpdate.Heard(
+        signal(new SentinelObservation.Heard(
                 now, sentinel(0), PLACES.get(0), new SentinelEvent.SubjectivelyDown("redis-main", false)));
 
         assertThat(seen).extracting(Event::name).containsExactly("failover_started", "failover_abandoned");
@@ -280,7 +280,7 @@ class PrimaryTrackerTest {
 
     private void oneMaster() {
         master(A);
-        signal(new SentinelUpdate.Answered(now, B, new RedisRole.Replica(A, true), now));
+        signal(new SentinelObservation.Answered(now, B, new RedisRole.Replica(A, true), now));
         assertThat(primary().offered()).contains(id(A));
     }
 
@@ -343,8 +343,8 @@ class PrimaryTrackerTest {
                 "set as the fixed primary in services.yaml," + " so Outrider does not fail over to another backend");
     }
 
-    private boolean matters(SentinelUpdate signal) {
-        return board.accept(new SentinelUpdateMessage(SERVICE, signal))
+    private boolean matters(SentinelObservation signal) {
+        return board.accept(new SentinelObservationMessage(SERVICE, signal))
                 .orElseThrow()
                 .matters();
     }
@@ -352,19 +352,19 @@ class PrimaryTrackerTest {
     @Test
     void onlyWhatOthersAreToActOnMatters() {
         follow(byRole());
-        assertThat(matters(new SentinelUpdate.Ticked(now))).isFalse();
-        assertThat(matters(new SentinelUpdate.Answered(now, A, new RedisRole.Master(), now)))
+        assertThat(matters(new SentinelObservation.Ticked(now))).isFalse();
+        assertThat(matters(new SentinelObservation.Answered(now, A, new RedisRole.Master(), now)))
                 .as("the other one has not spoken")
                 .isFalse();
 
-        assertThat(matters(new SentinelUpdate.Answered(now, B, new RedisRole.Replica(A, true), now)))
+        assertThat(matters(new SentinelObservation.Answered(now, B, new RedisRole.Replica(A, true), now)))
                 .as("one is offered")
                 .isTrue();
 
-        assertThat(matters(new SentinelUpdate.Answered(now, A, new RedisRole.Replica(B, true), now)))
+        assertThat(matters(new SentinelObservation.Answered(now, A, new RedisRole.Replica(B, true), now)))
                 .as("answers are wanted soon")
                 .isTrue();
-        assertThat(matters(new SentinelUpdate.Ticked(now))).isFalse();
+        assertThat(matters(new SentinelObservation.Ticked(now))).isFalse();
     }
 
     @Test
@@ -373,7 +373,7 @@ class PrimaryTrackerTest {
         offered(A, 0);
         names(0, A, 1);
 
-        boolean confirmed = matters(new SentinelUpdate.Viewed(
+        boolean confirmed = matters(new SentinelObservation.Viewed(
                 now, sentinel(1), PLACES.get(1), new SentinelMasterReply(A, new Epoch(1), Set.of()), Map.of()));
 
         assertThat(confirmed).as("it is to be on the disk").isTrue();
@@ -393,7 +393,7 @@ class PrimaryTrackerTest {
 
     @Test
     void whatIsNotFollowedIsNotTold() {
-        assertThat(board.accept(new SentinelUpdateMessage(SERVICE, new SentinelUpdate.Ticked(now))))
+        assertThat(board.accept(new SentinelObservationMessage(SERVICE, new SentinelObservation.Ticked(now))))
                 .isEmpty();
     }
 }

@@ -21,7 +21,7 @@ class BackendHealthTest {
     private static final String SERVED = "10.0.0.99";
     private static final String CHECKED = "10.0.0.2";
     private static final Rules GUARDED =
-            new Rules(new RiseFallThresholds(2, 2), Optional.empty(), true, CheckFailurePolicy.FULL);
+            new Rules(new RiseFallThresholds(2, 2), Optional.empty(), true, NeverPassedCheckPolicy.FULL);
 
     private static Instant at(long seconds) {
         return START.plusSeconds(seconds);
@@ -73,7 +73,7 @@ class BackendHealthTest {
                 Optional.of(new FailureReason(Kind.DNS, "loopback")),
                 Optional.empty(),
                 0);
-        CheckFailurePolicy none = new CheckFailurePolicy(false, Optional.empty());
+        NeverPassedCheckPolicy none = new NeverPassedCheckPolicy(false, Optional.empty());
         Rules unproven = new Rules(new RiseFallThresholds(3, 2), Optional.empty(), true, none);
 
         for (BackendHealth before : new BackendHealth[] {up(), adopted(), BackendHealth.unverified(START)}) {

@@ -21,11 +21,11 @@ class BackendVerdictRulesTest {
     private static final Instant START = Instant.parse("2026-11-22T10:00:00Z");
     private static final InetAddress ADDRESS = InetAddress.ofLiteral("10.0.0.2");
     private static final Rules PLAIN =
-            new Rules(new RiseFallThresholds(3, 2), Optional.empty(), false, CheckFailurePolicy.FULL);
+            new Rules(new RiseFallThresholds(3, 2), Optional.empty(), false, NeverPassedCheckPolicy.FULL);
     private static final Rules GUARDED =
-            new Rules(new RiseFallThresholds(2, 2), Optional.empty(), true, CheckFailurePolicy.FULL);
-    private static final Rules DAMPED =
-            new Rules(new RiseFallThresholds(1, 1), Optional.of(FlapDamping.DEFAULT), false, CheckFailurePolicy.FULL);
+            new Rules(new RiseFallThresholds(2, 2), Optional.empty(), true, NeverPassedCheckPolicy.FULL);
+    private static final Rules DAMPED = new Rules(
+            new RiseFallThresholds(1, 1), Optional.of(FlapDamping.DEFAULT), false, NeverPassedCheckPolicy.FULL);
 
     private static Instant at(double seconds) {
         return START.plusMillis(Math.round(seconds * 1_000));

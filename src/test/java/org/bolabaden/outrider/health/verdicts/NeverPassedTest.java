@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -49,10 +49,10 @@ class NeverPassedTest {
             BusyOrDeadProber.NONE);
 
     private static Backend asked(Backend backend, String path) {
-        Check check = new Check.Http(
-                new Check.Common(backend.check().schedule()),
-                new Check.Http.Request("GET", path, Optional.empty(), Map.of()),
-                Check.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.empty()),
+        HealthCheckDefinition check = new HealthCheckDefinition.Http(
+                new HealthCheckDefinition.Common(backend.check().schedule()),
+                new HealthCheckDefinition.Http.Request("GET", path, Optional.empty(), Map.of()),
+                HealthCheckDefinition.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.empty()),
                 Optional.empty(),
                 HttpVersion.HTTP_1_1);
         return new Backend(

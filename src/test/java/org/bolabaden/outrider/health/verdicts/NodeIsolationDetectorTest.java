@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class NodeIsolationDetectorTest {
     private static final Instant START = Instant.parse("2026-11-22T10:00:00Z");
     private static final Rules GUARDED =
-            new Rules(new RiseFallThresholds(2, 2), Optional.empty(), true, CheckFailurePolicy.FULL);
+            new Rules(new RiseFallThresholds(2, 2), Optional.empty(), true, NeverPassedCheckPolicy.FULL);
     private static final BackendId ONE = peer("redis", "node1", 6379).id();
     private static final BackendId OTHER = peer("redis", "node2", 6379).id();
 

@@ -76,7 +76,7 @@ class AlertDelayTest {
 
         fleet.pass(30);
         assertThat(fleet.messages)
-                .map(MessageText::title)
+                .map(NotificationTextFormatter::title)
                 .containsExactly("alder: wiki is down", "alder: wiki is back, after 5 min");
     }
 

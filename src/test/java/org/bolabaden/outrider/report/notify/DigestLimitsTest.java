@@ -33,7 +33,7 @@ class DigestLimitsTest {
 
         heard.hears(down("web", "one:80")).hears(down("web", "more:80")).hears(down("web", "node7:80"));
 
-        Message message = heard.next();
+        NotificationMessage message = heard.next();
         assertThat(message.missed()).isEqualTo(2);
         assertThat(message.items()).hasSize(10_000);
         assertThat(message.open()).isEqualTo(10_000);
@@ -48,12 +48,12 @@ class DigestLimitsTest {
 
         heard.hears(drift(200)).hears(drift(201)).hears(drift(7));
 
-        Message message = heard.next();
+        NotificationMessage message = heard.next();
         assertThat(message.missed()).isEqualTo(2);
         assertThat(message.items())
                 .hasSize(200)
                 .filteredOn(item -> item.times() == 2)
-                .extracting(MessageLine::backend)
+                .extracting(NotificationLine::backend)
                 .containsExactly(Optional.of("node7:80"));
     }
 
@@ -64,13 +64,13 @@ class DigestLimitsTest {
         }
         flaps(heard, "node7:80");
 
-        Message message = heard.hears(down("web", "bad:80")).next();
+        NotificationMessage message = heard.hears(down("web", "bad:80")).next();
 
         assertThat(message.items())
-                .filteredOn(item -> item.kind() == MessageLine.Kind.BRIEF)
+                .filteredOn(item -> item.kind() == NotificationLine.Kind.BRIEF)
                 .hasSize(200)
                 .filteredOn(item -> item.times() == 2)
-                .extracting(MessageLine::backend)
+                .extracting(NotificationLine::backend)
                 .containsExactly(Optional.of("node7:80"));
         assertThat(message.missed()).isZero();
     }
@@ -81,13 +81,13 @@ class DigestLimitsTest {
         heard.after(Duration.ofMinutes(60).minusSeconds(12)).hears(down("web", "node2:80"));
         assertThat(heard.digest().message(heard.now().plusSeconds(10)).items())
                 .as("within the hour")
-                .extracting(MessageLine::kind)
-                .containsExactly(MessageLine.Kind.BAD, MessageLine.Kind.BRIEF);
+                .extracting(NotificationLine::kind)
+                .containsExactly(NotificationLine.Kind.BAD, NotificationLine.Kind.BRIEF);
 
         assertThat(heard.digest().message(heard.now().plusSeconds(11)).items())
                 .as("an hour after it began")
-                .extracting(MessageLine::kind)
-                .containsExactly(MessageLine.Kind.BAD);
+                .extracting(NotificationLine::kind)
+                .containsExactly(NotificationLine.Kind.BAD);
     }
 
     @Test
@@ -105,8 +105,8 @@ class DigestLimitsTest {
         heard.after(Duration.ofHours(2));
 
         assertThat(heard.told().orElseThrow().items())
-                .extracting(MessageLine::kind, MessageLine::times)
-                .containsExactly(tuple(MessageLine.Kind.BRIEF, 3));
+                .extracting(NotificationLine::kind, NotificationLine::times)
+                .containsExactly(tuple(NotificationLine.Kind.BRIEF, 3));
     }
 
     @Test
@@ -117,8 +117,8 @@ class DigestLimitsTest {
         heard.hears(down("web", "node3:80"));
 
         assertThat(heard.next().items())
-                .extracting(MessageLine::kind, item -> item.backend().orElseThrow())
-                .containsExactly(tuple(MessageLine.Kind.BAD, "node3:80"));
+                .extracting(NotificationLine::kind, item -> item.backend().orElseThrow())
+                .containsExactly(tuple(NotificationLine.Kind.BAD, "node3:80"));
     }
 
     @Test
@@ -128,7 +128,7 @@ class DigestLimitsTest {
 
         all.hears(Event.info("primary_offered").service("redis").backend("node2:6379"));
 
-        assertThat(all.next().items()).extracting(MessageLine::kind).containsExactly(MessageLine.Kind.OVER);
+        assertThat(all.next().items()).extracting(NotificationLine::kind).containsExactly(NotificationLine.Kind.OVER);
     }
 
     @Test
@@ -172,7 +172,7 @@ class DigestLimitsTest {
         assertThat(heard.digest().message(heard.now().plusSeconds(10)).items()).isEmpty();
 
         heard.hears(released.change("held", "up"));
-        assertThat(heard.next().items()).extracting(MessageLine::kind).containsExactly(MessageLine.Kind.OVER);
+        assertThat(heard.next().items()).extracting(NotificationLine::kind).containsExactly(NotificationLine.Kind.OVER);
     }
 
     @Test
@@ -180,8 +180,8 @@ class DigestLimitsTest {
         Heard all = new Heard(rules(Event.Level.INFO, Set.of(), Set.of()));
 
         assertThat(all.hears(Event.info("registry_loaded")).next().items())
-                .extracting(MessageLine::kind)
-                .containsExactly(MessageLine.Kind.NEWS);
+                .extracting(NotificationLine::kind)
+                .containsExactly(NotificationLine.Kind.NEWS);
         assertThat(all.hears(up("web", "node1:80")).digest().due(all.now()))
                 .as("a backend that is up is none")
                 .isEmpty();
@@ -193,7 +193,7 @@ class DigestLimitsTest {
                 .hears(Event.warn("registry_rolled_back").reason("by hand"));
 
         assertThat(heard.next().items())
-                .extracting(MessageLine::event, MessageLine::reason)
+                .extracting(NotificationLine::event, NotificationLine::reason)
                 .containsExactly(tuple("registry_rolled_back", "by hand"));
     }
 
@@ -203,7 +203,7 @@ class DigestLimitsTest {
                 .hears(Event.warn("registry_held").reason("half is gone"));
 
         assertThat(heard.next().items())
-                .extracting(MessageLine::event, MessageLine::reason)
+                .extracting(NotificationLine::event, NotificationLine::reason)
                 .containsExactly(tuple("registry_rejected", "broken"));
     }
 }

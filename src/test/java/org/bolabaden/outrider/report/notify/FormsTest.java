@@ -35,10 +35,10 @@ class FormsTest {
             Optional.empty());
 
     @Provide
-    Arbitrary<Message> messages() {
+    Arbitrary<NotificationMessage> messages() {
         Arbitrary<String> texts = Arbitraries.strings().ofMaxLength(700).injectDuplicates(0.2);
-        Arbitrary<MessageLine> items = Combinators.combine(
-                        Arbitraries.of(MessageLine.Kind.class),
+        Arbitrary<NotificationLine> items = Combinators.combine(
+                        Arbitraries.of(NotificationLine.Kind.class),
                         Arbitraries.of(Level.class),
                         Arbitraries.of("backend_down", "haproxy_down", "output_rejected"),
                         Arbitraries.of("web", "www.example.org", "s".repeat(253))
@@ -46,7 +46,7 @@ class FormsTest {
                         Arbitraries.of("node1:80", "n".repeat(253) + ":65535").optional(),
                         texts,
                         Arbitraries.integers().between(1, 40))
-                .as((kind, level, event, service, backend, reason, times) -> new MessageLine(
+                .as((kind, level, event, service, backend, reason, times) -> new NotificationLine(
                         kind,
                         level,
                         event,
@@ -54,11 +54,11 @@ class FormsTest {
                         backend,
                         reason,
                         Heard.START,
-                        Message.isTrouble(kind) ? Optional.empty() : Optional.of(Duration.ofSeconds(70)),
+                        NotificationMessage.isTrouble(kind) ? Optional.empty() : Optional.of(Duration.ofSeconds(70)),
                         times));
         return Combinators.combine(
                         items.list().ofMaxSize(300), Arbitraries.longs().between(0, 9_999))
-                .as((list, missed) -> new Message(
+                .as((list, missed) -> new NotificationMessage(
                         "node1.example.org",
                         Heard.START,
                         list,
@@ -77,7 +77,7 @@ class FormsTest {
     }
 
     @Property(tries = 150)
-    void discordsLimitsAreKept(@ForAll("messages") Message message) {
+    void discordsLimitsAreKept(@ForAll("messages") NotificationMessage message) {
         JsonNode body = json(DiscordBody.of(message));
 
         assertThat(body.path("content").asText()).hasSizeBetween(1, 2_000);
@@ -92,7 +92,7 @@ class FormsTest {
     }
 
     @Property(tries = 150)
-    void slacksLimitsAreKept(@ForAll("messages") Message message) {
+    void slacksLimitsAreKept(@ForAll("messages") NotificationMessage message) {
         JsonNode body = json(SlackBody.of(message));
 
         assertThat(body.path("text").asText()).isNotEmpty();
@@ -106,7 +106,7 @@ class FormsTest {
     }
 
     @Property(tries = 150)
-    void ntfysLimitsAreKept(@ForAll("messages") Message message) {
+    void ntfysLimitsAreKept(@ForAll("messages") NotificationMessage message) {
         JsonNode body = json(NtfyBody.of(message, NTFY, "ops"));
 
         assertThat(body.path("topic").asText()).isEqualTo("ops");
@@ -118,16 +118,16 @@ class FormsTest {
     }
 
     @Property(tries = 150)
-    void theSubjectOfAMailIsOneShortLine(@ForAll("messages") Message message) {
+    void theSubjectOfAMailIsOneShortLine(@ForAll("messages") NotificationMessage message) {
         assertThat(MailText.of(message).subject()).hasSizeLessThan(220).doesNotContainPattern("\\p{Cntrl}");
     }
 
-    private static Message oneDown() {
-        return new Message(
+    private static NotificationMessage oneDown() {
+        return new NotificationMessage(
                 "node1",
                 Heard.START,
-                List.of(new MessageLine(
-                        MessageLine.Kind.BAD,
+                List.of(new NotificationLine(
+                        NotificationLine.Kind.BAD,
                         Level.WARN,
                         "backend_down",
                         Optional.of("web"),
@@ -144,8 +144,8 @@ class FormsTest {
 
     @Example
     void aSingleProblemIsItsOwnTitle() {
-        assertThat(MessageText.title(oneDown())).isEqualTo("node1: web node2:80: backend down");
-        assertThat(MessageText.lines(oneDown()))
+        assertThat(NotificationTextFormatter.title(oneDown())).isEqualTo("node1: web node2:80: backend down");
+        assertThat(NotificationTextFormatter.lines(oneDown()))
                 .containsExactly("✖ web node2:80: backend down: refused, 3 checks in a row");
     }
 
@@ -156,7 +156,7 @@ class FormsTest {
             lines.add("line " + i);
         }
 
-        String text = MessageText.fitting(lines, 60);
+        String text = NotificationTextFormatter.fitting(lines, 60);
 
         assertThat(text).hasSizeLessThanOrEqualTo(60).startsWith("line 0\nline 1\n");
         long shown = text.lines().count() - 1;

@@ -73,17 +73,17 @@ final class Heard {
     }
 
     /** The message that is due now and arrives; empty: none is. */
-    Optional<Message> told() {
+    Optional<NotificationMessage> told() {
         if (digest.due(now).filter(at -> !at.isAfter(now)).isEmpty()) {
             return Optional.empty();
         }
-        Message message = digest.message(now);
+        NotificationMessage message = digest.message(now);
         digest.told(message);
         return Optional.of(message);
     }
 
     /** Goes to the time at which the next message is due, and has it arrive. */
-    Message next() {
+    NotificationMessage next() {
         now = digest.due(now).orElseThrow(() -> new AssertionError("nothing is due"));
         return told().orElseThrow();
     }

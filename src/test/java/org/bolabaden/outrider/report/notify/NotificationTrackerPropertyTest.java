@@ -53,17 +53,17 @@ class NotificationTrackerPropertyTest {
 
     /** What the receiver believes, and every message that he got. */
     private static final class Reader {
-        private final Set<FaultKey> believesBad = new HashSet<>();
+        private final Set<FaultDedupKey> believesBad = new HashSet<>();
         private final List<Instant> at = new ArrayList<>();
 
-        void reads(Message message) {
+        void reads(NotificationMessage message) {
             assertThat(message.items()).isNotEmpty();
             at.add(message.at());
             message.items().forEach(item -> reads(item));
         }
 
-        private void reads(MessageLine item) {
-            FaultKey subject = subject(item);
+        private void reads(NotificationLine item) {
+            FaultDedupKey subject = subject(item);
             switch (item.kind()) {
                 case BAD -> assertThat(believesBad.add(subject)).isTrue();
                 case OVER -> assertThat(believesBad.remove(subject)).isTrue();
@@ -72,15 +72,15 @@ class NotificationTrackerPropertyTest {
             }
         }
 
-        private static FaultKey subject(MessageLine item) {
+        private static FaultDedupKey subject(NotificationLine item) {
             Event event = Event.warn(item.event());
             Event named = item.service().map(event::service).orElse(event);
-            return FaultKey.of(item.backend().map(named::backend).orElse(named));
+            return FaultDedupKey.of(item.backend().map(named::backend).orElse(named));
         }
     }
 
-    private static FaultKey subjectOf(Event event) {
-        return FaultKey.of(event);
+    private static FaultDedupKey subjectOf(Event event) {
+        return FaultDedupKey.of(event);
     }
 
     private static ReceiverEventFilter rules(int mostPerHour) {
@@ -91,7 +91,7 @@ class NotificationTrackerPropertyTest {
                 false);
     }
 
-    private static Reader play(Heard heard, List<Step> history, Set<FaultKey> bad) {
+    private static Reader play(Heard heard, List<Step> history, Set<FaultDedupKey> bad) {
         Reader reader = new Reader();
         for (Step step : history) {
             heard.after(step.seconds());
@@ -101,7 +101,7 @@ class NotificationTrackerPropertyTest {
                 heard.digest().message(heard.now());
             }
             heard.hears(step.event());
-            switch (FaultKey.role(step.event())) {
+            switch (FaultDedupKey.role(step.event())) {
                 case OPENS -> {
                     if (!step.event().isMuted()) {
                         bad.add(subjectOf(step.event()));
@@ -117,7 +117,7 @@ class NotificationTrackerPropertyTest {
     @Property
     void inTheEndTheReaderBelievesWhatIs(@ForAll("histories") List<Step> history) {
         Heard heard = new Heard(rules(20));
-        Set<FaultKey> bad = new HashSet<>();
+        Set<FaultDedupKey> bad = new HashSet<>();
         Reader reader = play(heard, history, bad);
 
         heard.after(Duration.ofMinutes(20)).told().ifPresent(reader::reads);

@@ -24,8 +24,9 @@ class NotificationTrackerTest {
 
         assertThat(heard.after(5).told()).isEmpty();
         assertThat(heard.after(1).told().orElseThrow().items())
-                .extracting(MessageLine::kind, item -> item.backend().orElseThrow())
-                .containsExactly(tuple(MessageLine.Kind.BAD, "node1:80"), tuple(MessageLine.Kind.BAD, "node2:80"));
+                .extracting(NotificationLine::kind, item -> item.backend().orElseThrow())
+                .containsExactly(
+                        tuple(NotificationLine.Kind.BAD, "node1:80"), tuple(NotificationLine.Kind.BAD, "node2:80"));
         assertThat(heard.digest().due(heard.now())).contains(heard.now().plus(Duration.ofHours(4)));
     }
 
@@ -44,8 +45,8 @@ class NotificationTrackerTest {
 
         heard.after(60).hears(up("web", "node1:80"));
 
-        MessageLine item = heard.next().items().getFirst();
-        assertThat(item.kind()).isEqualTo(MessageLine.Kind.OVER);
+        NotificationLine item = heard.next().items().getFirst();
+        assertThat(item.kind()).isEqualTo(NotificationLine.Kind.OVER);
         assertThat(item.event()).isEqualTo("backend_down");
         assertThat(item.lasted()).contains(Duration.ofSeconds(70));
         assertThat(heard.digest().due(heard.now())).isEmpty();
@@ -59,11 +60,11 @@ class NotificationTrackerTest {
 
         heard.after(60).hears(Event.info("route_forgotten").service("web").reason("it is not back"));
 
-        Message message = heard.next();
+        NotificationMessage message = heard.next();
         assertThat(message.items())
-                .extracting(MessageLine::kind)
-                .containsExactly(MessageLine.Kind.FORGOTTEN, MessageLine.Kind.FORGOTTEN);
-        assertThat(MessageText.lines(message))
+                .extracting(NotificationLine::kind)
+                .containsExactly(NotificationLine.Kind.FORGOTTEN, NotificationLine.Kind.FORGOTTEN);
+        assertThat(NotificationTextFormatter.lines(message))
                 .contains("– web: route lost alert closed without recovery after 70 s: it is not back");
         assertThat(heard.digest().due(heard.now())).isEmpty();
     }
@@ -117,8 +118,8 @@ class NotificationTrackerTest {
         heard.after(60).hears(down("web", "node2:80"));
 
         assertThat(heard.next().items())
-                .extracting(MessageLine::kind)
-                .containsExactly(MessageLine.Kind.BAD, MessageLine.Kind.BRIEF);
+                .extracting(NotificationLine::kind)
+                .containsExactly(NotificationLine.Kind.BAD, NotificationLine.Kind.BRIEF);
     }
 
     @Test
@@ -131,8 +132,8 @@ class NotificationTrackerTest {
         }
 
         assertThat(heard.next().items())
-                .extracting(MessageLine::kind, MessageLine::times)
-                .containsExactly(tuple(MessageLine.Kind.BRIEF, 3));
+                .extracting(NotificationLine::kind, NotificationLine::times)
+                .containsExactly(tuple(NotificationLine.Kind.BRIEF, 3));
     }
 
     @Test
@@ -151,8 +152,8 @@ class NotificationTrackerTest {
         heard.hears(down("web", "node1:80")).next();
 
         assertThat(heard.after(Duration.ofHours(4)).told().orElseThrow().items())
-                .extracting(MessageLine::kind)
-                .containsExactly(MessageLine.Kind.STILL);
+                .extracting(NotificationLine::kind)
+                .containsExactly(NotificationLine.Kind.STILL);
         assertThat(heard.after(Duration.ofHours(3)).told()).isEmpty();
         assertThat(heard.after(Duration.ofHours(1)).told()).isPresent();
     }
@@ -173,8 +174,8 @@ class NotificationTrackerTest {
         heard.hears(Event.error("registry_rejected").reason("services.yaml:1:1: broken"));
 
         assertThat(heard.next().items())
-                .extracting(MessageLine::kind, MessageLine::event)
-                .containsExactly(tuple(MessageLine.Kind.BAD, "registry_rejected"));
+                .extracting(NotificationLine::kind, NotificationLine::event)
+                .containsExactly(tuple(NotificationLine.Kind.BAD, "registry_rejected"));
     }
 
     @Test
@@ -186,8 +187,8 @@ class NotificationTrackerTest {
 
         assertThat(all.hears(down("web", "node1:80")).next().items()).hasSize(1);
         assertThat(all.hears(up("web", "node1:80").muted("maintenance")).next().items())
-                .extracting(MessageLine::kind)
-                .containsExactly(MessageLine.Kind.OVER);
+                .extracting(NotificationLine::kind)
+                .containsExactly(NotificationLine.Kind.OVER);
     }
 
     @Test
@@ -209,14 +210,14 @@ class NotificationTrackerTest {
         Heard all = new Heard(rules(Event.Level.INFO, Set.of(), Set.of()));
 
         assertThat(all.hears(offered).next().items())
-                .extracting(MessageLine::kind)
-                .containsExactly(MessageLine.Kind.NEWS);
+                .extracting(NotificationLine::kind)
+                .containsExactly(NotificationLine.Kind.NEWS);
         assertThat(heard.hears(offered).digest().due(heard.now())).isEmpty();
 
         heard.hears(Event.warn("primary_withheld").service("redis")).next();
         assertThat(heard.hears(offered).next().items())
-                .extracting(MessageLine::kind)
-                .containsExactly(MessageLine.Kind.OVER);
+                .extracting(NotificationLine::kind)
+                .containsExactly(NotificationLine.Kind.OVER);
     }
 
     @Test
@@ -227,8 +228,8 @@ class NotificationTrackerTest {
 
         heard.hears(Event.info("output_written").reason("/etc/a.cfg: 2 servers"));
 
-        Message message = heard.next();
-        assertThat(message.items()).extracting(MessageLine::kind).containsExactly(MessageLine.Kind.OVER);
+        NotificationMessage message = heard.next();
+        assertThat(message.items()).extracting(NotificationLine::kind).containsExactly(NotificationLine.Kind.OVER);
         assertThat(message.open()).isEqualTo(1);
     }
 
@@ -249,8 +250,9 @@ class NotificationTrackerTest {
         heard.after(60).hears(up("web", "node1:80"));
 
         assertThat(heard.told().orElseThrow().items())
-                .extracting(MessageLine::kind, item -> item.backend().orElseThrow())
-                .containsExactly(tuple(MessageLine.Kind.BAD, "node2:80"), tuple(MessageLine.Kind.BRIEF, "node1:80"));
+                .extracting(NotificationLine::kind, item -> item.backend().orElseThrow())
+                .containsExactly(
+                        tuple(NotificationLine.Kind.BAD, "node2:80"), tuple(NotificationLine.Kind.BRIEF, "node1:80"));
     }
 
     @Test
@@ -261,8 +263,8 @@ class NotificationTrackerTest {
         heard.digest().retain(db::equals, heard.now());
 
         assertThat(heard.next().items())
-                .extracting(item -> item.service().orElseThrow(), MessageLine::kind)
-                .containsExactly(tuple("web", MessageLine.Kind.OVER));
+                .extracting(item -> item.service().orElseThrow(), NotificationLine::kind)
+                .containsExactly(tuple("web", NotificationLine.Kind.OVER));
     }
 
     @Test
@@ -276,10 +278,10 @@ class NotificationTrackerTest {
         assertThat(strict.told()).isEmpty();
         strict.hears(up("web", "node2:80")).hears(down("web", "node4:80"));
 
-        Message sum = strict.next();
+        NotificationMessage sum = strict.next();
         assertThat(sum.items())
-                .extracting(MessageLine::kind)
-                .containsExactly(MessageLine.Kind.BAD, MessageLine.Kind.BAD, MessageLine.Kind.OVER);
+                .extracting(NotificationLine::kind)
+                .containsExactly(NotificationLine.Kind.BAD, NotificationLine.Kind.BAD, NotificationLine.Kind.OVER);
         assertThat(sum.heldBack()).isPresent();
         assertThat(strict.now()).isAfter(Heard.START.plus(Duration.ofMinutes(20)));
     }
@@ -290,8 +292,8 @@ class NotificationTrackerTest {
                 .hears(Event.warn("haproxy_drift").service("web").backend("node1:80"));
 
         assertThat(heard.next().items())
-                .extracting(MessageLine::kind, MessageLine::times)
-                .containsExactly(tuple(MessageLine.Kind.NEWS, 2));
+                .extracting(NotificationLine::kind, NotificationLine::times)
+                .containsExactly(tuple(NotificationLine.Kind.NEWS, 2));
         assertThat(heard.digest().due(heard.now())).isEmpty();
     }
 

@@ -101,8 +101,8 @@ class OneIncidentTest {
         });
 
         assertThat(fleet.messages)
-                .flatExtracting(Message::items)
-                .extracting(MessageLine::service)
+                .flatExtracting(NotificationMessage::items)
+                .extracting(NotificationLine::service)
                 .hasSize(100)
                 .doesNotHaveDuplicates();
     }
@@ -242,14 +242,15 @@ class OneIncidentTest {
                         List.of("shop", "wiki")));
 
         assertThat(fleet.titles()).containsExactly("alder: the login server is dead; shop and wiki are down");
-        assertThat(MessageText.body(fleet.messages.getFirst(), 1_000)).startsWith("✖ the login server is dead");
+        assertThat(NotificationTextFormatter.body(fleet.messages.getFirst(), 1_000))
+                .startsWith("✖ the login server is dead");
     }
 
     @Test
     void eachNodeTellsOfItsOwnDisk() {
         fleet.allSee(60, Cause.ofConfiguration(CauseKind.PART, "state", "the disk is full", "", "", Heard.START));
 
-        assertThat(fleet.messages).extracting(Message::node).containsExactly("alder", "birch", "cedar");
+        assertThat(fleet.messages).extracting(NotificationMessage::node).containsExactly("alder", "birch", "cedar");
     }
 
     @Test

@@ -19,7 +19,7 @@ final class SharedPhone {
     final Node birch;
     final Node cedar;
     final List<Node> nodes;
-    final List<Message> messages = new ArrayList<>();
+    final List<NotificationMessage> messages = new ArrayList<>();
     Set<String> crashed = Set.of();
     private final NotificationReceiver.Pace pace;
     private int second;
@@ -45,14 +45,14 @@ final class SharedPhone {
         boolean shares = true;
 
         Condition own = Condition.WELL;
-        private final NotificationTurnCoordinator turn;
+        private final FleetNotificationLock turn;
         private NotificationTracker tracker;
         private List<Cause> causes = List.of();
         private Map<String, AlertDeliveryReport> heard = Map.of();
 
         Node(String name) {
             this.name = name;
-            turn = new NotificationTurnCoordinator(name);
+            turn = new FleetNotificationLock(name);
             restart();
         }
 
@@ -119,7 +119,7 @@ final class SharedPhone {
     /** Returns the titles without their durations. */
     List<String> titles() {
         return messages.stream()
-                .map(message -> MessageText.title(message).replaceAll(", after [0-9.]+ \\w+", ""))
+                .map(message -> NotificationTextFormatter.title(message).replaceAll(", after [0-9.]+ \\w+", ""))
                 .toList();
     }
 }

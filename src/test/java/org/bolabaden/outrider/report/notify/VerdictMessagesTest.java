@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** From a sequence of verdicts to what a receiver gets. */
 class VerdictMessagesTest {
-    private final List<Message> sent = new ArrayList<>();
+    private final List<NotificationMessage> sent = new ArrayList<>();
     private Heard heard = new Heard(Heard.rules(Event.Level.ERROR, Set.of(), Set.of()));
     private CrashLoops loops = CrashLoops.NONE;
     private final List<String> headlines = new ArrayList<>();
@@ -75,7 +75,7 @@ class VerdictMessagesTest {
 
     private List<String> titles() {
         return sent.stream()
-                .map(MessageText::title)
+                .map(NotificationTextFormatter::title)
                 .map(title -> title.replace("node1: ", ""))
                 .toList();
     }
@@ -83,7 +83,7 @@ class VerdictMessagesTest {
     @Test
     void anOutageIsOneProblemWhileItsCauseChanges() {
         lasts(11, wiki(false));
-        assertThat(MessageText.lines(sent.getFirst()).getFirst())
+        assertThat(NotificationTextFormatter.lines(sent.getFirst()).getFirst())
                 .startsWith("✖ wiki is down: no healthy backend: alder:80: refused → Look at");
 
         lasts(
@@ -200,9 +200,9 @@ class VerdictMessagesTest {
         lasts(60, wiki(false));
 
         assertThat(sent)
-                .flatExtracting(Message::items)
-                .extracting(MessageLine::kind)
-                .containsExactly(MessageLine.Kind.BAD, MessageLine.Kind.BAD);
+                .flatExtracting(NotificationMessage::items)
+                .extracting(NotificationLine::kind)
+                .containsExactly(NotificationLine.Kind.BAD, NotificationLine.Kind.BAD);
     }
 
     @Test
@@ -306,7 +306,7 @@ class VerdictMessagesTest {
         heard = new Heard(Heard.rules()).hears(Heard.down("wiki", "alder:80"));
         lasts(11, wiki(false));
 
-        assertThat(MessageText.lines(sent.getFirst())).hasSize(1);
+        assertThat(NotificationTextFormatter.lines(sent.getFirst())).hasSize(1);
         assertThat(WebhookBody.of(sent.getFirst())).contains("site_down", "backend_down");
         assertThat(AlertmanagerBody.of(sent.getFirst(), Duration.ZERO))
                 .contains("outrider_site_down", "outrider_backend");

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.apply.certificates.TestAuthority;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -53,7 +53,8 @@ class ProxyCertificateMonitorTest {
     private static final String SHOP = "shop.example.org";
     private static final ServedHostName NAME = new ServedHostName(SHOP, SHOP, "/", true, Set.of());
     private static final Duration PATIENCE = Duration.ofSeconds(20);
-    private static final Check.Schedule SCHEDULE = new Check.Schedule(Duration.ofMillis(50), PATIENCE);
+    private static final HealthCheckDefinition.Schedule SCHEDULE =
+            new HealthCheckDefinition.Schedule(Duration.ofMillis(50), PATIENCE);
 
     @TempDir
     static Path directory;
@@ -81,7 +82,7 @@ class ProxyCertificateMonitorTest {
     private final ProxyCertificateMonitor watch = new ProxyCertificateMonitor(
             new TlsHandshakeProber(this::handshake, new TraefikProbeRateLimiter(() -> now), () -> now),
             edge,
-            new CertificateChangeRecheck(new CertificateChangeRecheck.Inputs(
+            new HealthRecheckOnCertificateChange(new HealthRecheckOnCertificateChange.Inputs(
                     () -> List.copyOf(watched),
                     backend -> Optional.ofNullable(lastChecks.get(backend)),
                     backend -> {
@@ -151,7 +152,8 @@ class ProxyCertificateMonitorTest {
                 Weight.DEFAULT,
                 Optional.of(URI.create("https://" + address(server))),
                 new UpstreamTls(Optional.of(authority.root()), Optional.of(host)),
-                new Check.Tls(new Check.Common(SCHEDULE), Duration.ZERO, Optional.empty()));
+                new HealthCheckDefinition.Tls(
+                        new HealthCheckDefinition.Common(SCHEDULE), Duration.ZERO, Optional.empty()));
         watched.add(new DiscoveredBackend(backend, host, false, false, Optional.empty()));
         lastChecks.put(
                 id,

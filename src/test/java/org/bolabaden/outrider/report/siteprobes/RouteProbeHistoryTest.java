@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.BackendBindsAndTrafficReader;
+import org.bolabaden.outrider.apply.haproxy.BackendListenAddressesAndTraffic;
 import org.bolabaden.outrider.health.outliers.SiteWideErrorRate;
 import org.bolabaden.outrider.report.siteprobes.ProxyRoute.Trait;
 import org.bolabaden.outrider.report.siteprobes.SiteProbeResult.Kind;
@@ -331,14 +331,14 @@ class RouteProbeHistoryTest {
         for (int turn = 1; turn <= 4; turn++) {
             record.visitors()
                     .carry(
-                            new BackendBindsAndTrafficReader.Bytes(
+                            new BackendListenAddressesAndTraffic.Bytes(
                                     1 + turn * newSessions, turn * 20, sentBefore + turn * sends),
                             now);
             run(3, taken);
         }
 
         assertThat(run(100, taken)).as(server).containsOnly(expected);
-        record.visitors().carry(new BackendBindsAndTrafficReader.Bytes(9, 999, 999), now);
+        record.visitors().carry(new BackendListenAddressesAndTraffic.Bytes(9, 999, 999), now);
         assertThat(run(1, taken)).containsOnly(Result.ANSWERED);
         assertThat(record.isAtRest(now)).isTrue();
     }
@@ -409,7 +409,7 @@ class RouteProbeHistoryTest {
 
     @Test
     void aServerIsNamedWithoutItsLoginAndQuery() {
-        assertThat(RouteDescription.of(List.of(), List.of("http://ann:hunter2@db:80/x?key=1")))
+        assertThat(RouteMiddlewareAndServerText.of(List.of(), List.of("http://ann:hunter2@db:80/x?key=1")))
                 .isEqualTo("Requests go to http://db:80");
     }
 

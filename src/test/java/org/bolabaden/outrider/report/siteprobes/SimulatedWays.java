@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.haproxy.BackendBindsAndTrafficReader;
+import org.bolabaden.outrider.apply.haproxy.BackendListenAddressesAndTraffic;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -80,8 +80,9 @@ public final class SimulatedWays {
     }
 
     private static TraefikRouteFinder traefik(PlanToApply update, TraefikConfig labels, TraefikConfig loaded) {
-        RouterTable table = new RouterTable(loaded.http().routers().values(), labels);
-        Map<ServedHostName, RouterTable.Fate> fates = new HashMap<>();
+        TraefikRouterMatcher table =
+                new TraefikRouterMatcher(loaded.http().routers().values(), labels);
+        Map<ServedHostName, TraefikRouterMatcher.Fate> fates = new HashMap<>();
         ServedHostName.of(update.plan(), update.running().settings().traefik())
                 .forEach(name -> fates.put(name, table.fate(name)));
         Set<String> passingOn =
@@ -96,7 +97,7 @@ public final class SimulatedWays {
                 List.of());
     }
 
-    private static Optional<BackendBindsAndTrafficReader.Reading> haproxy(PlanToApply update) {
+    private static Optional<BackendListenAddressesAndTraffic.Reading> haproxy(PlanToApply update) {
         Map<ServiceName, String> backends = update.plan().services().values().stream()
                 .map(ServicePlan::service)
                 .filter(service -> service.section() == ServicesYamlSection.TCP)
@@ -106,6 +107,6 @@ public final class SimulatedWays {
                 .settings()
                 .haproxy()
                 .socket()
-                .map(_ -> new BackendBindsAndTrafficReader.Reading(1, backends, Map.of()));
+                .map(_ -> new BackendListenAddressesAndTraffic.Reading(1, backends, Map.of()));
     }
 }

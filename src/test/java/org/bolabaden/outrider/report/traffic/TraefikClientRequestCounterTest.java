@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.peers.PeerProbeCountExchange.Checked;
+import org.bolabaden.outrider.fleet.peers.ProbeRequestCountExchange.Checked;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricKey;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.ContainerUpdateAnnouncement;
 import org.bolabaden.outrider.fleet.docker.ContainerUpdatePhase;
-import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.gone.MissingServices;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.names.RequestedHostOrPort;
 import org.bolabaden.outrider.fleet.routing.names.RequestedHostsAndPorts;
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.fleet.traefik.PlannedRouterCaAndDrainFiles;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
-import org.bolabaden.outrider.plan.EventSilences;
+import org.bolabaden.outrider.plan.EventMutingRules;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.Situation;
 import org.bolabaden.outrider.report.verdict.RouteHealthObservation.Result;
@@ -63,7 +63,7 @@ class OverallStatusEvaluatorTest {
                 plan,
                 Map.of(BACKEND.id(), BackendHealth.adopted(NOW, InetAddress.getLoopbackAddress())),
                 BackendsReceivingTraffic.SILENT,
-                EventSilences.planned(new Registry("1", Map.of(), Map.of(), false), Drains.NONE, NOW),
+                EventMutingRules.planned(new Registry("1", Map.of(), Map.of(), false), Drains.NONE, NOW),
                 List.of(new VerdictInput.OfNode("alder", VerdictInput.Contact.ANSWERS, NOW, "", Map.of(), false)),
                 Optional.empty(),
                 Map.of(),
@@ -132,7 +132,7 @@ class OverallStatusEvaluatorTest {
                         PlannedRouterCaAndDrainFiles.NONE,
                         false,
                         false,
-                        GoneServices.NONE));
+                        MissingServices.NONE));
 
         Verdict verdict = judge(state(plan, way("on.alder", Result.FAILED)));
 

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.election.StoredRouteHolders;
-import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
+import org.bolabaden.outrider.fleet.gone.FleetMissingServiceNotices;
 import org.bolabaden.outrider.fleet.gone.MissingServiceNotice;
 import org.bolabaden.outrider.fleet.gone.StoredRouteClaimKey;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
@@ -510,7 +510,7 @@ class HoldersTest {
                 SavedRouting.NONE.routes(),
                 SavedRouting.NONE.containers(),
                 SavedRouting.NONE.owners(),
-                new FleetGoneServiceNotices(Map.of(restored.name, List.of(awaited)), List.of()),
+                new FleetMissingServiceNotices(Map.of(restored.name, List.of(awaited)), List.of()),
                 SavedRouting.NONE.labels(),
                 StoredRouteHolders.UNSAVED);
         restored.startOutrider();

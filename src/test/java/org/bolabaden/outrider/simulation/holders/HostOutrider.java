@@ -41,7 +41,7 @@ import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.routing.ActiveCopyEligibilityEvaluator;
-import org.bolabaden.outrider.fleet.routing.FleetRouting;
+import org.bolabaden.outrider.fleet.routing.FleetRoutingCalculator;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
 import org.bolabaden.outrider.fleet.routing.PreviousRoutingState;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
@@ -202,7 +202,7 @@ final class HostOutrider {
 
     private void decide(PreviousRoutingState memory, Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked) {
         RoutingDecision before = last;
-        last = FleetRouting.decide(
+        last = FleetRoutingCalculator.decide(
                 new FleetRoutingInput(
                         host.files,
                         new FleetRoutingInput.OwnNode(

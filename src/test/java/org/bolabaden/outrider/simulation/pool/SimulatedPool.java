@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.TestBackends;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -68,7 +68,7 @@ final class SimulatedPool {
                 ServicesYamlSection.HTTP,
                 OptionalInt.empty(),
                 backends,
-                ReplicaMode.UNSAID);
+                ReplicaTrafficPolicy.UNSAID);
         Configuration running = new Configuration(settings, TestBackends.registry(site), clock.instant());
         proxy = new PoolProxy(clock, servers);
         probes = new PoolProbes(clock, servers, running, this::replan);

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStateFile;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
-import org.bolabaden.outrider.fleet.routing.FleetRouting;
+import org.bolabaden.outrider.fleet.routing.FleetRoutingCalculator;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
 import org.bolabaden.outrider.fleet.routing.PreviousRoutingState;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
@@ -20,7 +20,7 @@ import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 
 /**
- * One run of a node's Outrider. It decides and saves in the order of {@code RoutingStage}. Each step returns true if it has changed
+ * One run of a node's Outrider. It decides and saves in the order of {@code RoutingDecisionLoop}. Each step returns true if it has changed
  * something.
  */
 final class OutriderProcess {
@@ -126,9 +126,10 @@ final class OutriderProcess {
 
     private Decision decideFrom(PreviousRoutingState memory) {
         FleetRoutingInput facts = sources.facts(last == null ? Map.of() : outputs.checked(last));
-        RoutingDecision decided = FleetRouting.decide(facts, memory);
+        RoutingDecision decided = FleetRoutingCalculator.decide(facts, memory);
         if (fleet.checksKeptResults()) {
-            RoutingRules.requireSameRouting(machine, decided, FleetRouting.decide(facts, memory.withoutResults()));
+            RoutingRules.requireSameRouting(
+                    machine, decided, FleetRoutingCalculator.decide(facts, memory.withoutResults()));
         }
         return new Decision(facts, decided, sources.heardTexts(), sources.seen());
     }

@@ -24,8 +24,8 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
+import org.bolabaden.outrider.fleet.discovery.passthrough.OrphanedSniRouterStatus;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
-import org.bolabaden.outrider.fleet.discovery.passthrough.UnleasedRouters;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.election.ActiveCopyEligibility;
@@ -71,7 +71,7 @@ final class SimulatedSources {
     private Map<NodeName, Instant> dead;
     private PassthroughPortProber.Results ports;
     private OptionalLong loaded = OptionalLong.empty();
-    private UnleasedRouters unleased;
+    private OrphanedSniRouterStatus unleased;
     private List<NodeName> answering;
 
     SimulatedSources(Machine machine, SimulatedFleet fleet) {
@@ -81,7 +81,7 @@ final class SimulatedSources {
         this.answering = fleet.peersOf(machine).stream().map(peer -> peer.name).toList();
         this.dead = machine.state.routing.owners().dead();
         this.ports = new PassthroughPortProber.Results(machine.state.leases.proven(), Set.of());
-        this.unleased = UnleasedRouters.atStart(
+        this.unleased = OrphanedSniRouterStatus.atStart(
                 machine.state.leases.leases(), machine.written.passesTo().isPresent());
     }
 
@@ -181,11 +181,13 @@ final class SimulatedSources {
 
     /** Asks Traefik which version of the passed routers it has loaded, as {@code PassthroughStateCollector} does. */
     boolean askTraefik() {
-        if (unleased == UnleasedRouters.UNKNOWN) {
-            unleased = machine.inTraefik().passesTo().isPresent() ? UnleasedRouters.PRESENT : UnleasedRouters.NONE;
+        if (unleased == OrphanedSniRouterStatus.UNKNOWN) {
+            unleased = machine.inTraefik().passesTo().isPresent()
+                    ? OrphanedSniRouterStatus.PRESENT
+                    : OrphanedSniRouterStatus.NONE;
             return true;
         }
-        if (unleased == UnleasedRouters.NONE
+        if (unleased == OrphanedSniRouterStatus.NONE
                 && machine.state.leases.leases().ending().isEmpty()) {
             return false;
         }
@@ -194,7 +196,7 @@ final class SimulatedSources {
                 fleet.has(PlantedFault.ENDS_LEASES_BEFORE_TRAEFIK_HAS_LOADED) ? machine.written : machine.inTraefik();
         loaded = asked.passed().stream().mapToLong(PassthroughRouters::mark).findFirst();
         if (machine.written.passesTo().isEmpty() && loaded.isEmpty()) {
-            unleased = UnleasedRouters.NONE;
+            unleased = OrphanedSniRouterStatus.NONE;
         }
         return !before.equals(List.<Object>of(loaded, unleased));
     }

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
-import org.bolabaden.outrider.plan.EventSilences;
+import org.bolabaden.outrider.plan.EventMutingRules;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -96,7 +96,7 @@ final class SimulatedVerdict {
                 checks.entrySet().stream()
                         .collect(Collectors.toMap(Map.Entry::getKey, check -> health(check.getValue()))),
                 BackendsReceivingTraffic.SILENT,
-                EventSilences.planned(running.registry(), drains, now),
+                EventMutingRules.planned(running.registry(), drains, now),
                 nodes,
                 Optional.empty(),
                 Map.of(),

@@ -53,9 +53,9 @@ class JsonRecordRegistrationTest {
     @Test
     void theKeysOfARecordAreItsComponentsAndNoOtherMethod() {
         for (Class<?> type : bound().stream().filter(Class::isRecord).toList()) {
-            assertThat(SharedMapper.MAPPER
+            assertThat(JsonRecordObjectMapper.MAPPER
                             .getSerializationConfig()
-                            .introspect(SharedMapper.MAPPER.constructType(type))
+                            .introspect(JsonRecordObjectMapper.MAPPER.constructType(type))
                             .findProperties())
                     .as(type.getName())
                     .extracting(BeanPropertyDefinition::getInternalName)
@@ -74,7 +74,7 @@ class JsonRecordRegistrationTest {
                                 .anyMatch(access -> access.getTargetOwner().isAssignableTo(ObjectMapper.class)
                                         && access.getName().matches("<init>|builder")))
                         .map(type -> type.getName().replaceFirst("[$].*", "").replaceFirst(".*[.]", "")))
-                .containsOnly("SharedMapper", "Json", "BodyMatcher", "FileConfigParser");
+                .containsOnly("JsonRecordObjectMapper", "ApiJsonMapper", "BodyMatcher", "FileConfigParser");
     }
 
     private static Set<Class<?>> bound() {

@@ -9,13 +9,13 @@ public final class ScrapedMeters {
     private final SharedPrometheusRegistry collectors = new SharedPrometheusRegistry();
     private final io.micrometer.prometheus.PrometheusMeterRegistry registry =
             new io.micrometer.prometheus.PrometheusMeterRegistry(key -> null, collectors, Clock.SYSTEM);
-    private final DynamicSeriesMeters sampled = new DynamicSeriesMeters(registry);
+    private final DynamicLabelMeters sampled = new DynamicLabelMeters(registry);
 
     public ScrapedMeters() {
         collectors.sample(sampled);
     }
 
-    public DynamicSeriesMeters sampled() {
+    public DynamicLabelMeters sampled() {
         return sampled;
     }
 

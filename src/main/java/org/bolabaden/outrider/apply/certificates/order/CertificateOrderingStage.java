@@ -27,7 +27,7 @@ import org.bolabaden.outrider.fleet.routing.names.RequestedHostsAndPorts;
 import org.bolabaden.outrider.fleet.traefik.AcmeChallengeReachability;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.observe.DynamicSeriesMeters;
+import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
@@ -228,7 +228,7 @@ public final class CertificateOrderingStage implements Stage, CertificateOrderSe
     }
 
     /** Adds the metrics of orders, which have no series on a node that orders nothing. */
-    public void register(DynamicSeriesMeters meters) {
+    public void register(DynamicLabelMeters meters) {
         meters.counters(
                 "outrider.certificate.orders",
                 "This node's certificate requests, by result.",

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
+import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.support.time.Backoff;
@@ -27,11 +27,12 @@ final class CertificateRequestScheduler {
     private static final int STEPS = 20;
 
     private final CertificateDomains names;
-    private final NodeOrderReport own;
+    private final NodeCertificateOrderStatus own;
     private final OrderPlannerInput input;
     private final Instant now;
 
-    CertificateRequestScheduler(CertificateDomains names, NodeOrderReport own, OrderPlannerInput input, Instant now) {
+    CertificateRequestScheduler(
+            CertificateDomains names, NodeCertificateOrderStatus own, OrderPlannerInput input, Instant now) {
         this.names = names;
         this.own = own;
         this.input = input;
@@ -52,7 +53,7 @@ final class CertificateRequestScheduler {
                     from.at().plus(OrderInProgressAnnouncement.PATIENCE),
                     "this node is fetching the certificate from a peer");
         }
-        List<NodeOrderReport> ahead = ahead();
+        List<NodeCertificateOrderStatus> ahead = ahead();
         EarliestOrderTime mine = new EarliestOrderTime(
                 from.at().plus(step(from.at()).multipliedBy(ahead.size())),
                 ahead.isEmpty() || from.at().isAfter(now)
@@ -89,14 +90,14 @@ final class CertificateRequestScheduler {
         return input.peers().stream()
                 .flatMap(peer -> peer.claimOf(names, now).stream()
                         .map(claim -> new EarliestOrderTime(
-                                TimeComparisons.greatest(claim.end(), mine.at()),
+                                TimeMinMax.greatest(claim.end(), mine.at()),
                                 peer.activity(names, now).orElse(""))))
                 .findFirst()
                 .orElse(mine);
     }
 
-    private List<NodeOrderReport> ahead() {
-        Comparator<NodeOrderReport> order = Comparator.comparing(this::hasFailed)
+    private List<NodeCertificateOrderStatus> ahead() {
+        Comparator<NodeCertificateOrderStatus> order = Comparator.comparing(this::hasFailed)
                 .thenComparing(node -> !hasOrdered(node))
                 .thenComparing(node -> node.place(names));
         return input.peers().stream()
@@ -106,7 +107,7 @@ final class CertificateRequestScheduler {
                 .toList();
     }
 
-    private boolean hasFailed(NodeOrderReport node) {
+    private boolean hasFailed(NodeCertificateOrderStatus node) {
         return node.stuck().containsKey(names)
                 || own.historyOf(names)
                         .refusal()
@@ -114,7 +115,7 @@ final class CertificateRequestScheduler {
                         .isPresent();
     }
 
-    private boolean hasOrdered(NodeOrderReport node) {
+    private boolean hasOrdered(NodeCertificateOrderStatus node) {
         return input.heldFor(names)
                 .filter(held -> held.origin().equals(CertificateOrigin.orderedBy(node.node())))
                 .isPresent();
@@ -123,7 +124,7 @@ final class CertificateRequestScheduler {
     private Duration step(Instant from) {
         return input.heldFor(names)
                 .filter(held -> !held.isExpired(from))
-                .map(held -> TimeComparisons.least(
+                .map(held -> TimeMinMax.least(
                         STEP_IF_DUE, Duration.between(from, held.notAfter()).dividedBy(STEPS)))
                 .orElse(STEP_IF_MISSING);
     }
@@ -132,7 +133,7 @@ final class CertificateRequestScheduler {
         return Optional.ofNullable(own.stuck().get(names)).map(failure -> {
             Duration wait = RETRIES.after(failure.count());
             return new EarliestOrderTime(
-                    TimeComparisons.greatest(failure.at().plus(wait), failure.retryAfter()),
+                    TimeMinMax.greatest(failure.at().plus(wait), failure.retryAfter()),
                     "this node is backing off after a" + " failed request");
         });
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.FailedChallenge;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
-import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
+import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
@@ -36,9 +36,9 @@ record FailedOrder(
     private static final Duration LONGEST_RETRY_AFTER = Duration.ofDays(7);
 
     FailedOrder {
-        retryAfter = TimeComparisons.least(retryAfter, at.plus(LONGEST_RETRY_AFTER));
+        retryAfter = TimeMinMax.least(retryAfter, at.plus(LONGEST_RETRY_AFTER));
         forgivenAt = challenge.isPresent()
-                ? TimeComparisons.least(forgivenAt, OrderRetryPolicy.allForgiven(at))
+                ? TimeMinMax.least(forgivenAt, OrderRetryPolicy.allForgiven(at))
                 : OrderRetryPolicy.likelyForgiven(at, count);
     }
 
@@ -60,8 +60,7 @@ record FailedOrder(
                 failure.reason(),
                 failure.remedy(),
                 failure.challenge(),
-                TimeComparisons.greatest(
-                                now, before.map(FailedOrder::forgivenAt).orElse(now))
+                TimeMinMax.greatest(now, before.map(FailedOrder::forgivenAt).orElse(now))
                         .plus(OrderRetryPolicy.FORGIVENESS));
     }
 }

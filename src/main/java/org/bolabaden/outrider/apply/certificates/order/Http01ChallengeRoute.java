@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.AcmeChallengeReachability;
-import org.bolabaden.outrider.fleet.traefik.AcmeOrderChallengeRouters;
+import org.bolabaden.outrider.fleet.traefik.AcmeHttp01ChallengeRouters;
 import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -63,7 +63,7 @@ final class Http01ChallengeRoute implements AutoCloseable {
                 routed = rendered;
                 writer.keep(
                         rendered,
-                        new AcmeOrderChallengeRouters(
+                        new AcmeHttp01ChallengeRouters(
                                 path,
                                 List.copyOf(thumbprintsByName.keySet()),
                                 forTraefik(at.get(), running),

@@ -30,7 +30,7 @@ final class Http01SelfTestRunner {
     }
 
     /** Starts the missing tests of these certificates, and drops all others. */
-    void follow(List<RequiredCertificate> claimed, NodeOrderReport own) {
+    void follow(List<RequiredCertificate> claimed, NodeCertificateOrderStatus own) {
         Set<CertificateDomains> wanted = claimed.stream()
                 .filter(set -> !set.byDns())
                 .map(RequiredCertificate::names)

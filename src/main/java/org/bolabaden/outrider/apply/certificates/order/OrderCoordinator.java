@@ -36,7 +36,7 @@ final class OrderCoordinator {
     private final FleetCertificateRepository fleet;
     private final PeerAcmeAccountVerifier proofs;
     private final Supplier<List<RequiredCertificate>> wanted;
-    private Map<String, Optional<NodeOrderReport>> parsed = Map.of();
+    private Map<String, Optional<NodeCertificateOrderStatus>> parsed = Map.of();
     private String published = "";
     // Only the ordering thread uses the next two fields.
     private AcmeClient authority;
@@ -63,7 +63,7 @@ final class OrderCoordinator {
                 files.account(),
                 settings.externalAccount());
         this.watch = new RenewalInfoPoller(authority, clock);
-        this.book = new OrderPlanner(files.read(NodeOrderReport.empty(
+        this.book = new OrderPlanner(files.read(NodeCertificateOrderStatus.empty(
                 node, settings.directory().toString(), AcmeKeyPairs.thumbprint(authority.account()))));
     }
 
@@ -122,21 +122,24 @@ final class OrderCoordinator {
                         watch.windows()),
                 watch.now());
         files.save(book.toKeep());
-        String text = proofs.added(OrderReportJson.write(book.report()));
+        String text = proofs.added(NodeCertificateOrderStatusJson.write(book.report()));
         if (!text.equals(published)) {
             published = text;
             fleet.publish(text);
         }
     }
 
-    private List<NodeOrderReport> reports(List<NodeCertificateInventory> peerReports) {
-        Map<String, Optional<NodeOrderReport>> before = parsed;
-        Map<String, Optional<NodeOrderReport>> now = new LinkedHashMap<>();
+    private List<NodeCertificateOrderStatus> reports(List<NodeCertificateInventory> peerReports) {
+        Map<String, Optional<NodeCertificateOrderStatus>> before = parsed;
+        Map<String, Optional<NodeCertificateOrderStatus>> now = new LinkedHashMap<>();
         peerReports.stream()
                 .map(NodeCertificateInventory::orders)
                 .filter(proofs::holdsFor)
                 .forEach(orders -> now.computeIfAbsent(
-                        orders, text -> before.containsKey(text) ? before.get(text) : OrderReportJson.read(text)));
+                        orders,
+                        text -> before.containsKey(text)
+                                ? before.get(text)
+                                : NodeCertificateOrderStatusJson.read(text)));
         parsed = now;
         return now.values().stream().flatMap(Optional::stream).toList();
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
-import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
+import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 
@@ -65,7 +65,7 @@ final class OrderHistory {
     void issued(CertificateDomains names, boolean first, boolean exempt, Instant now) {
         // A success cancels a refusal only if it is later, so it is dated at least one second after it.
         Instant at = refusal(names)
-                .map(failure -> TimeComparisons.greatest(now, failure.at().plusSeconds(1)))
+                .map(failure -> TimeMinMax.greatest(now, failure.at().plusSeconds(1)))
                 .orElse(now);
         stuck.remove(names);
         add(

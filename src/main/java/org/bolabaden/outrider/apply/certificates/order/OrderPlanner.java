@@ -17,7 +17,7 @@ import org.bolabaden.outrider.apply.certificates.order.OrderRateLimits.Occasion;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeClient;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
-import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
+import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
@@ -52,7 +52,7 @@ final class OrderPlanner {
     private final Set<CertificateDomains> forced = new HashSet<>();
     private final Set<CertificateDomains> underWay = new HashSet<>();
     private final SelfTestRetrySchedule retests = new SelfTestRetrySchedule();
-    private NodeOrderReport identity;
+    private NodeCertificateOrderStatus identity;
     private OrderPlannerInput input = new OrderPlannerInput(List.of(), Map.of(), List.of(), List.of(), Map.of());
     private List<RequiredCertificate> needed = List.of();
     private Optional<OrderInProgressAnnouncement> claim = Optional.empty();
@@ -64,7 +64,7 @@ final class OrderPlanner {
      * Continues from the state that an earlier process saved. A certificate that it was still ordering counts as
      * issued, because the authority may have issued it.
      */
-    OrderPlanner(NodeOrderReport saved) {
+    OrderPlanner(NodeCertificateOrderStatus saved) {
         identity = saved;
         memory = new OrderHistory(saved.node(), saved.history());
         saved.claim()
@@ -87,7 +87,7 @@ final class OrderPlanner {
         noticed.keySet().retainAll(due);
         retests.keepOnly(due);
         memory.stuck().keySet().removeIf(set -> !names.contains(set) || isMended(set, before));
-        due.forEach(set -> noticed.merge(set, now, TimeComparisons::least));
+        due.forEach(set -> noticed.merge(set, now, TimeMinMax::least));
     }
 
     private boolean isMended(CertificateDomains names, Map<CertificateDomains, CertificateMetadata> before) {
@@ -104,8 +104,8 @@ final class OrderPlanner {
                 .removeIf(failure -> failure.at().isAfter(now.plus(OrderInProgressAnnouncement.PATIENCE)));
     }
 
-    synchronized NodeOrderReport report() {
-        return new NodeOrderReport(
+    synchronized NodeCertificateOrderStatus report() {
+        return new NodeCertificateOrderStatus(
                 identity.node(),
                 identity.authority(),
                 identity.thumbprint(),
@@ -116,7 +116,7 @@ final class OrderPlanner {
     }
 
     /** Returns the state that must survive a restart: the history, and the order whose certificate the authority is issuing. */
-    synchronized NodeOrderReport toKeep() {
+    synchronized NodeCertificateOrderStatus toKeep() {
         return identity.remembering(
                 asking.flatMap(names -> claim.flatMap(held -> held.keeping(names::equals))), memory.history());
     }
@@ -137,7 +137,7 @@ final class OrderPlanner {
 
     /** Returns when this node may order each needed certificate whose ACME challenge it can answer. */
     synchronized Map<RequiredCertificate, EarliestOrderTime> turns(Instant now) {
-        NodeOrderReport own = report();
+        NodeCertificateOrderStatus own = report();
         Map<RequiredCertificate, EarliestOrderTime> turns = new LinkedHashMap<>();
         needed.stream()
                 .filter(RequiredCertificate::canBeProven)
@@ -145,11 +145,11 @@ final class OrderPlanner {
         return turns;
     }
 
-    private EarliestOrderTime turn(CertificateDomains names, NodeOrderReport own, Instant now) {
+    private EarliestOrderTime turn(CertificateDomains names, NodeCertificateOrderStatus own, Instant now) {
         CertificateRequestScheduler queue = new CertificateRequestScheduler(names, own, input, now);
         Instant since = noticed.get(names);
         if (since == null && !forced.contains(names)) {
-            return new EarliestOrderTime(TimeComparisons.greatest(dueAt(names), now.plusSeconds(1)), "");
+            return new EarliestOrderTime(TimeMinMax.greatest(dueAt(names), now.plusSeconds(1)), "");
         }
         EarliestOrderTime turn = since == null || forced.contains(names) ? queue.forcedTurn() : queue.turn(since);
         return turn.orLater(new EarliestOrderTime(
@@ -173,7 +173,7 @@ final class OrderPlanner {
 
     /** Returns when this node has work for each certificate: its turn, or an earlier repetition of the self-test. */
     synchronized Map<RequiredCertificate, Instant> work(Instant now) {
-        NodeOrderReport own = report();
+        NodeCertificateOrderStatus own = report();
         Map<RequiredCertificate, Instant> times = new LinkedHashMap<>();
         turns(now)
                 .forEach((set, turn) -> times.put(
@@ -181,8 +181,8 @@ final class OrderPlanner {
                         retested(set.names())
                                 .map(refusal -> new CertificateRequestScheduler(set.names(), own, input, now)
                                         .retestAt(retests.due(set.names(), refusal)))
-                                .map(retest -> TimeComparisons.least(
-                                        turn.at(), TimeComparisons.greatest(retest, pace(set.names()))))
+                                .map(retest ->
+                                        TimeMinMax.least(turn.at(), TimeMinMax.greatest(retest, pace(set.names()))))
                                 .orElse(turn.at())));
         return times;
     }
@@ -270,7 +270,7 @@ final class OrderPlanner {
 
     /** Returns the announced certificates that are still this node's to order. Call it once the peers can have heard of them. */
     synchronized List<RequiredCertificate> claimed(Instant now) {
-        NodeOrderReport own = report();
+        NodeCertificateOrderStatus own = report();
         claim = validClaim(now).flatMap(held -> held.begin().keeping(names -> isStillOurs(names, own, now)));
         underWay.removeIf(names -> claim.filter(held -> held.has(names)).isEmpty());
         return claim.map(OrderInProgressAnnouncement::sets).orElse(List.of());
@@ -283,7 +283,7 @@ final class OrderPlanner {
         return !claim.equals(before);
     }
 
-    private boolean isStillOurs(CertificateDomains names, NodeOrderReport own, Instant now) {
+    private boolean isStillOurs(CertificateDomains names, NodeCertificateOrderStatus own, Instant now) {
         boolean byForce = forced.contains(names);
         Instant since = own.claim().map(OrderInProgressAnnouncement::since).orElse(now);
         return (byForce || noticed.containsKey(names))
@@ -296,7 +296,7 @@ final class OrderPlanner {
                 && isAllowed(names, own, retested(names).isPresent(), now);
     }
 
-    private boolean isAllowed(CertificateDomains names, NodeOrderReport own, boolean changed, Instant now) {
+    private boolean isAllowed(CertificateDomains names, NodeCertificateOrderStatus own, boolean changed, Instant now) {
         Occasion unforced = changed ? Occasion.CHANGED : Occasion.DUE;
         return !OrderRateLimits.earliest(
                         names, own, input.heldFor(names), forced.contains(names) ? Occasion.FORCED : unforced)
@@ -322,7 +322,7 @@ final class OrderPlanner {
     /** Records that an order is about to be sent to the authority. */
     synchronized void placing(CertificateDomains names, Instant now) {
         underWay.add(names);
-        ordersPaidAt = TimeComparisons.greatest(ordersPaidAt, now).plus(PER_ORDER);
+        ordersPaidAt = TimeMinMax.greatest(ordersPaidAt, now).plus(PER_ORDER);
     }
 
     /** Records that the authority is about to be asked to issue the certificate. */

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 
 /**
- * What a node knows when it decides which certificates to order, besides its own {@link NodeOrderReport}.
+ * What a node knows when it decides which certificates to order, besides its own {@link NodeCertificateOrderStatus}.
  *
  * @param wanted the certificates that this node's registry and discovery need
  * @param held the certificates that this node holds
@@ -25,7 +25,7 @@ public record OrderPlannerInput(
         List<RequiredCertificate> wanted,
         Map<CertificateDomains, CertificateMetadata> held,
         List<CertificateMetadata> heldByPeers,
-        List<NodeOrderReport> peers,
+        List<NodeCertificateOrderStatus> peers,
         Map<String, RenewalWindow> windows) {
 
     Optional<CertificateMetadata> heldFor(CertificateDomains names) {

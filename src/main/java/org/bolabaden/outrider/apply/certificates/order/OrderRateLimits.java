@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
+import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
@@ -54,7 +54,10 @@ final class OrderRateLimits {
      * @param held the certificate that would be renewed
      */
     static EarliestOrderTime earliest(
-            CertificateDomains names, NodeOrderReport own, Optional<CertificateMetadata> held, Occasion occasion) {
+            CertificateDomains names,
+            NodeCertificateOrderStatus own,
+            Optional<CertificateMetadata> held,
+            Occasion occasion) {
         boolean forced = occasion == Occasion.FORCED;
         // A wildcard may go beyond the budgets for new certificates, because it is what ends the waiting of the other
         // names.
@@ -96,8 +99,7 @@ final class OrderRateLimits {
                 switch (occasion) {
                     case DUE -> OrderRetryPolicy.unchanged(failure, held);
                     case CHANGED ->
-                        TimeComparisons.least(
-                                OrderRetryPolicy.changed(failure), OrderRetryPolicy.unchanged(failure, held));
+                        TimeMinMax.least(OrderRetryPolicy.changed(failure), OrderRetryPolicy.unchanged(failure, held));
                     case FORCED -> failure.at();
                 };
         return new EarliestOrderTime(
@@ -113,7 +115,7 @@ final class OrderRateLimits {
      */
     private static Optional<EarliestOrderTime> spacing(IssuanceHistory history, CertificateMetadata held) {
         return history.lastIssued()
-                .map(last -> last.plus(TimeComparisons.least(
+                .map(last -> last.plus(TimeMinMax.least(
                         DAY, Duration.between(last, held.notAfter()).dividedBy(4))))
                 .map(at -> new EarliestOrderTime(
                         at,
@@ -131,7 +133,7 @@ final class OrderRateLimits {
         Instant urgent =
                 forced ? Instant.EPOCH : held.map(RenewalTime::lastCall).orElse(sparing);
         return new EarliestOrderTime(
-                TimeComparisons.greatest(bucket(history.counted(), PER_SET), TimeComparisons.least(sparing, urgent)),
+                TimeMinMax.greatest(bucket(history.counted(), PER_SET), TimeMinMax.least(sparing, urgent)),
                 "waiting, to stay within the CA's rate limit for certificates with these names");
     }
 
@@ -143,16 +145,20 @@ final class OrderRateLimits {
     private static Instant bucket(List<Instant> counted, int capacity) {
         Instant full = Instant.EPOCH;
         for (Instant issued : counted) {
-            full = TimeComparisons.greatest(full, issued).plus(REFILL);
+            full = TimeMinMax.greatest(full, issued).plus(REFILL);
         }
         int oldest = counted.size() - (int) IssuanceHistory.KEPT.dividedBy(REFILL);
-        return TimeComparisons.greatest(
+        return TimeMinMax.greatest(
                 full.minus(REFILL.multipliedBy(capacity - 1L)),
                 oldest < 0 ? Instant.EPOCH : counted.get(oldest).plus(IssuanceHistory.KEPT));
     }
 
     private static Optional<EarliestOrderTime> newNames(
-            NodeOrderReport own, Predicate<CertificateDomains> counted, int most, String whose, String remedy) {
+            NodeCertificateOrderStatus own,
+            Predicate<CertificateDomains> counted,
+            int most,
+            String whose,
+            String remedy) {
         return own.history().entrySet().stream()
                 .filter(entry -> entry.getValue().first().isPresent() && counted.test(entry.getKey()))
                 .flatMap(entry -> entry.getValue().first().stream())

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.FailedChallenge;
-import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
+import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.support.time.Backoff;
 
@@ -39,13 +39,13 @@ final class OrderRetryPolicy {
         if (failure.challenge().filter(FailedChallenge::promising).isPresent() && count <= 2 * EAGER_FAILURES) {
             wait = count <= EAGER_FAILURES ? PROMISING.after(count) : Duration.ofHours(1);
         }
-        return TimeComparisons.greatest(failure.at().plus(wait), allowed(failure, AT_ONCE - 1));
+        return TimeMinMax.greatest(failure.at().plus(wait), allowed(failure, AT_ONCE - 1));
     }
 
     /** Returns the time of the next attempt, if the self-test shows that something has changed. */
     static Instant changed(FailedOrder failure) {
         Duration wait = failure.count() <= 2 * EAGER_FAILURES ? Duration.ZERO : BETWEEN_LATE_CHANGES;
-        return TimeComparisons.greatest(failure.at().plus(wait), allowed(failure, AT_ONCE));
+        return TimeMinMax.greatest(failure.at().plus(wait), allowed(failure, AT_ONCE));
     }
 
     /** Returns the time from which one more failure leaves at most this many unforgiven. */
@@ -56,7 +56,7 @@ final class OrderRetryPolicy {
     /** Returns a day, but less around a certificate's expiry, when a site is about to go down or just has. */
     private static Duration longest(Instant failed, Optional<CertificateMetadata> held) {
         return held.map(one -> Duration.between(failed, one.notAfter()).abs().dividedBy(4))
-                .map(part -> TimeComparisons.greatest(USUAL.getLast(), TimeComparisons.least(part, DAY)))
+                .map(part -> TimeMinMax.greatest(USUAL.getLast(), TimeMinMax.least(part, DAY)))
                 .orElse(DAY);
     }
 

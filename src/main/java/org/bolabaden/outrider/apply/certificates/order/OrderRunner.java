@@ -12,7 +12,7 @@ import org.bolabaden.outrider.apply.certificates.FleetCertificateRepository;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01Solver;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
-import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
+import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
@@ -46,7 +46,7 @@ final class OrderRunner {
     private final Runnable claimsChanged;
     private final Http01SelfTestRunner tests;
     private final PendingCaValidations validations;
-    private final DnsChangeWatcher addresses;
+    private final FailedDomainDnsWatcher addresses;
     private final Deadline started = Deadline.now();
     private Deadline nextCleaning = Deadline.now();
 
@@ -67,7 +67,7 @@ final class OrderRunner {
         this.claimsChanged = claimsChanged;
         this.tests = new Http01SelfTestRunner(challengeTypes.fetcher(), wake);
         this.validations = new PendingCaValidations(wake);
-        this.addresses = new DnsChangeWatcher(challengeTypes.fetcher(), wake);
+        this.addresses = new FailedDomainDnsWatcher(challengeTypes.fetcher(), wake);
     }
 
     /**
@@ -100,7 +100,7 @@ final class OrderRunner {
         }
         return desk.watch().askOneWindow(ordered(desk))
                 ? Duration.ZERO
-                : pause(desk, watching ? DnsChangeWatcher.INTERVAL : LONGEST_PAUSE);
+                : pause(desk, watching ? FailedDomainDnsWatcher.INTERVAL : LONGEST_PAUSE);
     }
 
     /** Gives up the self-tests and the orders, which hold only for one account and one announcement. */
@@ -272,7 +272,7 @@ final class OrderRunner {
     private static Duration pause(OrderCoordinator desk, Duration longest) {
         Instant now = desk.watch().now();
         return desk.book().work(now).values().stream()
-                .map(at -> TimeComparisons.greatest(SECOND, Duration.between(now, at)))
-                .reduce(longest, TimeComparisons::least);
+                .map(at -> TimeMinMax.greatest(SECOND, Duration.between(now, at)))
+                .reduce(longest, TimeMinMax::least);
     }
 }

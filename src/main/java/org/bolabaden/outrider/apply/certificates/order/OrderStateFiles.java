@@ -18,9 +18,10 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.jspecify.annotations.Nullable;
 
-/** The files for ordering in the state directory: the key of this node's ACME account, its {@link NodeOrderReport}, and its TXT records. */
+/** The files for ordering in the state directory: the key of this node's ACME account, its {@link NodeCertificateOrderStatus}, and its TXT records. */
 final class OrderStateFiles {
-    private static final StateFile<OrderReportJson> ORDERS = StateFile.of(OrderReportJson.class, "orders");
+    private static final StateFile<NodeCertificateOrderStatusJson> ORDERS =
+            StateFile.of(NodeCertificateOrderStatusJson.class, "orders");
     private static final StateFile<ChallengeTxtRecordsJson> TEXTS =
             StateFile.of(ChallengeTxtRecordsJson.class, "TXT records");
 
@@ -30,7 +31,7 @@ final class OrderStateFiles {
     private final Path texts;
     private final EventSink events;
     private final FailureReportingStateWriter disk;
-    private @Nullable OrderReportJson saved;
+    private @Nullable NodeCertificateOrderStatusJson saved;
     // Only the ordering thread uses this field.
     private @Nullable List<TxtRecordClient.Text> noted;
 
@@ -69,9 +70,9 @@ final class OrderStateFiles {
     }
 
     /** Reads the order state that an earlier process saved for the same authority. */
-    NodeOrderReport read(NodeOrderReport empty) {
+    NodeCertificateOrderStatus read(NodeCertificateOrderStatus empty) {
         try {
-            return ORDERS.read(orders, OrderReportJson::toReport)
+            return ORDERS.read(orders, NodeCertificateOrderStatusJson::toReport)
                     .filter(report -> report.authority().equals(empty.authority()))
                     .map(report -> empty.remembering(report.claim(), report.history()))
                     .orElse(empty);
@@ -84,8 +85,8 @@ final class OrderStateFiles {
     }
 
     /** Saves the report if it has changed. */
-    void save(NodeOrderReport report) {
-        OrderReportJson next = OrderReportJson.of(report);
+    void save(NodeCertificateOrderStatus report) {
+        NodeCertificateOrderStatusJson next = NodeCertificateOrderStatusJson.of(report);
         if (!next.equals(saved) && write(() -> ORDERS.write(orders, next))) {
             saved = next;
         }

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificat
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 
 /** Lists the state of the orders for the operator: those that this node needs, and those that only a peer does. */
-record OrderStatusList(NodeOrderReport own, OrderPlannerInput input, Instant now) {
+record OrderStatusList(NodeCertificateOrderStatus own, OrderPlannerInput input, Instant now) {
     private static final String NEEDS_DNS =
             "a wildcard needs DNS-01: put its zone under 'dns:' in watcher.yaml, or a certificate into"
                     + " certificates.import_dir";
@@ -75,7 +75,7 @@ record OrderStatusList(NodeOrderReport own, OrderPlannerInput input, Instant now
         Set<CertificateDomains> listed =
                 input.wanted().stream().map(RequiredCertificate::names).collect(Collectors.toCollection(HashSet::new));
         List<Order> orders = new ArrayList<>();
-        for (NodeOrderReport peer : input.peers()) {
+        for (NodeCertificateOrderStatus peer : input.peers()) {
             for (CertificateDomains names : new TreeSet<>(peer.able())) {
                 Optional<Failure> failure = lastFailure(names);
                 if (!RequiredCertificate.hasWildcard(names)
@@ -88,7 +88,7 @@ record OrderStatusList(NodeOrderReport own, OrderPlannerInput input, Instant now
         return orders.stream();
     }
 
-    private String stateAt(NodeOrderReport peer, CertificateDomains names) {
+    private String stateAt(NodeCertificateOrderStatus peer, CertificateDomains names) {
 
         EarliestOrderTime limit =
                 OrderRateLimits.earliest(names, own, input.heldFor(names), OrderRateLimits.Occasion.DUE);

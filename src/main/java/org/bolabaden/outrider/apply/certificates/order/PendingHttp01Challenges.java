@@ -17,8 +17,8 @@ final class PendingHttp01Challenges {
      * nodes announced one, the node that goes first counts. This node's clock is not used, so a wrong clock cannot
      * block a challenge.
      */
-    static SortedMap<String, String> of(NodeOrderReport own, List<NodeOrderReport> peers) {
-        SortedMap<String, NodeOrderReport> claimants = new TreeMap<>();
+    static SortedMap<String, String> of(NodeCertificateOrderStatus own, List<NodeCertificateOrderStatus> peers) {
+        SortedMap<String, NodeCertificateOrderStatus> claimants = new TreeMap<>();
         Stream.concat(Stream.of(own), peers.stream())
                 .forEach(node -> node.claim().stream()
                         .flatMap(claim -> claim.sets().stream())
@@ -33,14 +33,14 @@ final class PendingHttp01Challenges {
     }
 
     /** Returns true if a node has asked all nodes to take the connections of port 80 for a validation. */
-    static boolean needPort(NodeOrderReport own, List<NodeOrderReport> peers) {
+    static boolean needPort(NodeCertificateOrderStatus own, List<NodeCertificateOrderStatus> peers) {
         return Stream.concat(Stream.of(own), peers.stream())
                 .flatMap(node -> node.claim().stream())
                 .anyMatch(OrderInProgressAnnouncement::needsPort);
     }
 
-    private static Comparator<NodeOrderReport> first(CertificateDomains names) {
-        return Comparator.comparing((NodeOrderReport node) ->
+    private static Comparator<NodeCertificateOrderStatus> first(CertificateDomains names) {
+        return Comparator.comparing((NodeCertificateOrderStatus node) ->
                         node.claim().filter(OrderInProgressAnnouncement::begun).isEmpty())
                 .thenComparing(node -> node.place(names));
     }

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalWindow;
-import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
+import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 
@@ -33,7 +33,7 @@ final class RenewalTime {
                                 .dividedBy(2L * PLACES)
                                 .multipliedBy(place)))
                 .orElseGet(() -> certificate.notAfter().minus(life.dividedBy(life.compareTo(SHORT_LIFE) < 0 ? 2 : 3)));
-        return TimeComparisons.least(due, lastCall(certificate));
+        return TimeMinMax.least(due, lastCall(certificate));
     }
 
     /**
@@ -41,9 +41,7 @@ final class RenewalTime {
      * prevents an order for its names.
      */
     static Instant lastCall(CertificateMetadata certificate) {
-        return certificate
-                .notAfter()
-                .minus(TimeComparisons.least(life(certificate).dividedBy(6), LAST_DAYS));
+        return certificate.notAfter().minus(TimeMinMax.least(life(certificate).dividedBy(6), LAST_DAYS));
     }
 
     static Duration life(CertificateMetadata certificate) {

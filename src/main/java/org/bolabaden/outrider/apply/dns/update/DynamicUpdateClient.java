@@ -8,14 +8,14 @@ import java.util.Optional;
 record DynamicUpdateClient(NameServerClient server, String zone, Optional<TsigKey> key) {
 
     /** Returns the records of that type with which the server answers for the name, also from a wildcard. */
-    List<WireRecord> ask(String name, int type) throws IOException {
+    List<DnsResourceRecord> ask(String name, int type) throws IOException {
         return answers(name, type).stream()
                 .filter(record -> record.type() == type && record.name().equals(name))
                 .toList();
     }
 
     /** Returns all records of the answer, among which may be aliases. */
-    List<WireRecord> answers(String name, int type) throws IOException {
+    List<DnsResourceRecord> answers(String name, int type) throws IOException {
         return server.query(name, type, key).answers();
     }
 
@@ -24,7 +24,7 @@ record DynamicUpdateClient(NameServerClient server, String zone, Optional<TsigKe
      *
      * @throws IOException if the server refuses the update
      */
-    boolean update(List<WireRecord> demands, List<WireRecord> changes) throws IOException {
+    boolean update(List<DnsResourceRecord> demands, List<DnsResourceRecord> changes) throws IOException {
         int rcode = server.update(zone, demands, changes, key).rcode();
         if (rcode != 0 && !Rfc2136Zone.UNMET.contains(rcode)) {
             throw new IOException(NameServerClient.words(rcode));

@@ -42,21 +42,22 @@ record NameServerClient(Endpoint endpoint) {
     }
 
     /** Queries the records of a name and type. */
-    WireMessage.Answer query(String name, int type, Optional<TsigKey> key) throws IOException {
-        return exchange(WireMessage.query(id(), name, type), key);
+    DnsMessageCodec.Answer query(String name, int type, Optional<TsigKey> key) throws IOException {
+        return exchange(DnsMessageCodec.query(id(), name, type), key);
     }
 
     /** Sends a dynamic update for a zone. */
-    WireMessage.Answer update(String zone, List<WireRecord> demands, List<WireRecord> changes, Optional<TsigKey> key)
+    DnsMessageCodec.Answer update(
+            String zone, List<DnsResourceRecord> demands, List<DnsResourceRecord> changes, Optional<TsigKey> key)
             throws IOException {
-        return exchange(WireMessage.update(id(), zone, demands, changes), key);
+        return exchange(DnsMessageCodec.update(id(), zone, demands, changes), key);
     }
 
     private static int id() {
         return ThreadLocalRandom.current().nextInt(0x10000);
     }
 
-    private WireMessage.Answer exchange(byte[] message, Optional<TsigKey> key) throws IOException {
+    private DnsMessageCodec.Answer exchange(byte[] message, Optional<TsigKey> key) throws IOException {
         try (Socket socket = BlockingHappyEyeballs.connect(
                 endpoint.host(), endpoint.port(), Optional.empty(), Deadline.after(DEADLINE))) {
             socket.setSoTimeout((int) DEADLINE.toMillis());
@@ -64,7 +65,7 @@ record NameServerClient(Endpoint endpoint) {
                 return send(socket, message);
             }
             TsigKey.Signed signed = key.get().sign(message, System.currentTimeMillis() / 1_000);
-            WireMessage.Answer answer = send(socket, signed.bytes().array());
+            DnsMessageCodec.Answer answer = send(socket, signed.bytes().array());
             // An error about the key itself has no signature that could be verified.
             if (answer.rcode() != NOTAUTH || !answer.tsig().isEmpty()) {
                 key.get().verify(answer, signed.mac(), System.currentTimeMillis() / 1_000);
@@ -80,12 +81,12 @@ record NameServerClient(Endpoint endpoint) {
         }
     }
 
-    private static WireMessage.Answer send(Socket socket, byte[] message) throws IOException {
+    private static DnsMessageCodec.Answer send(Socket socket, byte[] message) throws IOException {
         socket.getOutputStream().write(new DnsWireFormat().sized(message).toBytes());
         DataInputStream in = new DataInputStream(socket.getInputStream());
         byte[] answer = new byte[in.readUnsignedShort()];
         in.readFully(answer);
-        WireMessage.Answer read = WireMessage.read(answer);
+        DnsMessageCodec.Answer read = DnsMessageCodec.read(answer);
         int id = ((message[0] & 0xff) << 8) | (message[1] & 0xff);
         if (read.id() != id) {
             throw new IOException("the DNS response does not match the query");

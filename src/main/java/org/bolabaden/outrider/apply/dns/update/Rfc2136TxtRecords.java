@@ -42,10 +42,10 @@ final class Rfc2136TxtRecords implements TxtRecordClient {
         List<String> candidates = new ArrayList<>(CloudflareZone.above(name));
         candidates.add(name.substring(name.lastIndexOf('.') + 1));
         for (String candidate : candidates) {
-            WireMessage.Answer answer = server.query(candidate, WireRecord.SOA, key());
+            DnsMessageCodec.Answer answer = server.query(candidate, DnsResourceRecord.SOA, key());
             boolean apex = answer.authoritative()
                     && answer.answers().stream()
-                            .anyMatch(record -> record.type() == WireRecord.SOA
+                            .anyMatch(record -> record.type() == DnsResourceRecord.SOA
                                     && record.name().equals(candidate));
             if (apex && referred.isPresent()) {
                 throw ZoneException.foreign(referred.get() + " is delegated to other name servers");
@@ -65,8 +65,8 @@ final class Rfc2136TxtRecords implements TxtRecordClient {
             new WildcardPreservingCnames(zone).add(text);
             // Require that the name is no CNAME. The server would otherwise ignore the record and still report success.
             if (!zone.update(
-                    List.of(WireRecord.absent(text.name(), WireRecord.CNAME)),
-                    List.of(WireRecord.text(text.name(), text.value(), TTL)))) {
+                    List.of(DnsResourceRecord.absent(text.name(), DnsResourceRecord.CNAME)),
+                    List.of(DnsResourceRecord.text(text.name(), text.value(), TTL)))) {
                 throw new IOException(text.name()
                         + " is a CNAME, which Outrider does not follow; delete it, or use the ACME client lego"
                         + " (docs/certificates.md#wildcards-at-any-dns-provider)");
@@ -82,7 +82,7 @@ final class Rfc2136TxtRecords implements TxtRecordClient {
             DynamicUpdateClient zone = open(text.name());
             zone.update(
                     List.of(),
-                    List.of(WireRecord.text(text.name(), text.value(), 0).removed()));
+                    List.of(DnsResourceRecord.text(text.name(), text.value(), 0).removed()));
             new WildcardPreservingCnames(zone).remove(text);
         } catch (IOException failed) {
             throw failure(failed);
@@ -98,7 +98,7 @@ final class Rfc2136TxtRecords implements TxtRecordClient {
         try {
             DynamicUpdateClient zone = open(name);
             List<String> all = new ArrayList<>();
-            for (WireRecord record : zone.ask(zone.zone(), WireRecord.NS)) {
+            for (DnsResourceRecord record : zone.ask(zone.zone(), DnsResourceRecord.NS)) {
                 String host = record.text();
                 all.add(
                         host.endsWith("." + zone.zone()) || host.endsWith("." + settings.zone())
@@ -113,7 +113,7 @@ final class Rfc2136TxtRecords implements TxtRecordClient {
 
     /** Resolves a name server inside the zone by asking the zone's own primary, which has the current address. */
     private static String address(DynamicUpdateClient zone, String host) throws IOException {
-        List<WireRecord> found = zone.ask(host, WireRecord.A);
+        List<DnsResourceRecord> found = zone.ask(host, DnsResourceRecord.A);
         return found.isEmpty()
                 ? host
                 : InetAddress.getByAddress(found.getFirst().data().array()).getHostAddress();

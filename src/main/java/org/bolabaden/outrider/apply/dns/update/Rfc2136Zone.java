@@ -39,8 +39,8 @@ final class Rfc2136Zone implements DnsZoneClient {
     private final Map<String, Sets> read = new HashMap<>();
 
     /** The records of a name as they were last read: addresses of both types, and owner marks. */
-    private record Sets(List<WireRecord> a, List<WireRecord> aaaa, List<WireRecord> marks) {
-        List<WireRecord> of(RecordType type) {
+    private record Sets(List<DnsResourceRecord> a, List<DnsResourceRecord> aaaa, List<DnsResourceRecord> marks) {
+        List<DnsResourceRecord> of(RecordType type) {
             return switch (type) {
                 case A -> a;
                 case AAAA -> aaaa;
@@ -62,22 +62,22 @@ final class Rfc2136Zone implements DnsZoneClient {
         try {
             Optional<TsigKey> key = key();
             for (String name : names) {
-                if (!own(name, WireRecord.CNAME, any -> false, key).isEmpty()) {
+                if (!own(name, DnsResourceRecord.CNAME, any -> false, key).isEmpty()) {
                     aliases.add(name);
                     continue;
                 }
-                List<WireRecord> marks = own(
+                List<DnsResourceRecord> marks = own(
                         marks(name),
-                        WireRecord.TXT,
+                        DnsResourceRecord.TXT,
                         text -> RecordOwnerComment.read(text.text()).node().isPresent(),
                         key);
                 Sets sets = new Sets(
-                        own(name, WireRecord.A, any -> !marks.isEmpty(), key),
-                        own(name, WireRecord.AAAA, any -> !marks.isEmpty(), key),
+                        own(name, DnsResourceRecord.A, any -> !marks.isEmpty(), key),
+                        own(name, DnsResourceRecord.AAAA, any -> !marks.isEmpty(), key),
                         marks);
                 read.put(name, sets);
                 for (RecordType type : RecordType.values()) {
-                    for (WireRecord record : sets.of(type)) {
+                    for (DnsResourceRecord record : sets.of(type)) {
                         records.add(record(new RecordKey(name, type), record, marks));
                     }
                 }
@@ -103,8 +103,8 @@ final class Rfc2136Zone implements DnsZoneClient {
         return ZoneException.because("name server " + settings.server() + ": " + cause.getMessage());
     }
 
-    private List<WireRecord> ask(String name, int type, Optional<TsigKey> key) throws IOException {
-        WireMessage.Answer answer = server.query(name, type, key);
+    private List<DnsResourceRecord> ask(String name, int type, Optional<TsigKey> key) throws IOException {
+        DnsMessageCodec.Answer answer = server.query(name, type, key);
         if (answer.rcode() != 0 && answer.rcode() != NXDOMAIN) {
             throw new IOException(NameServerClient.words(answer.rcode()));
         }
@@ -118,16 +118,16 @@ final class Rfc2136Zone implements DnsZoneClient {
      * Returns the name's own records, without those that a wildcard supplies. Only an update's prerequisite can tell
      * them apart, and it is skipped if a record is certainly the name's own.
      */
-    private List<WireRecord> own(String name, int type, Predicate<WireRecord> certain, Optional<TsigKey> key)
-            throws IOException {
-        List<WireRecord> found = ask(name, type, key);
+    private List<DnsResourceRecord> own(
+            String name, int type, Predicate<DnsResourceRecord> certain, Optional<TsigKey> key) throws IOException {
+        List<DnsResourceRecord> found = ask(name, type, key);
         if (found.isEmpty()
                 || found.stream().anyMatch(certain)
                 || name.equals("*." + settings.zone())
                 || name.equals(settings.zone())) {
             return found;
         }
-        int rcode = server.update(settings.zone(), List.of(WireRecord.demanded(name, type)), List.of(), key)
+        int rcode = server.update(settings.zone(), List.of(DnsResourceRecord.demanded(name, type)), List.of(), key)
                 .rcode();
         if (rcode == 0) {
             return found;
@@ -138,11 +138,12 @@ final class Rfc2136Zone implements DnsZoneClient {
         throw new IOException(NameServerClient.words(rcode));
     }
 
-    private static ZoneRecord record(RecordKey key, WireRecord record, List<WireRecord> marks) throws IOException {
+    private static ZoneRecord record(RecordKey key, DnsResourceRecord record, List<DnsResourceRecord> marks)
+            throws IOException {
         try {
             InetAddress address = InetAddress.getByAddress(record.data().array());
             RecordOwnerComment mark = marks.stream()
-                    .map(WireRecord::text)
+                    .map(DnsResourceRecord::text)
                     .filter(text -> text.endsWith(" " + address.getHostAddress()))
                     .sorted()
                     .map(text -> RecordOwnerComment.read(text.substring(0, text.lastIndexOf(' '))))
@@ -172,9 +173,9 @@ final class Rfc2136Zone implements DnsZoneClient {
             throw ZoneException.conflict("this node has just changed the name's records,"
                     + " and must read the zone again before the next change");
         }
-        List<WireRecord> demands = new ArrayList<>();
-        demand(demands, set.name(), WireRecord.type(set.type()), before.of(set.type()));
-        demand(demands, marks(set.name()), WireRecord.TXT, before.marks());
+        List<DnsResourceRecord> demands = new ArrayList<>();
+        demand(demands, set.name(), DnsResourceRecord.type(set.type()), before.of(set.type()));
+        demand(demands, marks(set.name()), DnsResourceRecord.TXT, before.marks());
         try {
             int rcode = server.update(settings.zone(), demands, changes(change), key())
                     .rcode();
@@ -190,15 +191,15 @@ final class Rfc2136Zone implements DnsZoneClient {
         }
     }
 
-    private static void demand(List<WireRecord> demands, String name, int type, List<WireRecord> set) {
+    private static void demand(List<DnsResourceRecord> demands, String name, int type, List<DnsResourceRecord> set) {
         if (set.isEmpty()) {
-            demands.add(WireRecord.absent(name, type));
+            demands.add(DnsResourceRecord.absent(name, type));
         }
         set.forEach(record -> demands.add(record.demanded()));
     }
 
-    private List<WireRecord> changes(ZoneChange change) throws ZoneException {
-        List<WireRecord> changes = new ArrayList<>();
+    private List<DnsResourceRecord> changes(ZoneChange change) throws ZoneException {
+        List<DnsResourceRecord> changes = new ArrayList<>();
         switch (change) {
             case ZoneChange.Create create -> add(changes, create.record());
             case ZoneChange.Update update -> {
@@ -210,16 +211,17 @@ final class Rfc2136Zone implements DnsZoneClient {
         return changes;
     }
 
-    private void add(List<WireRecord> changes, ZoneRecord record) throws ZoneException {
-        changes.add(WireRecord.address(record.key().name(), record.address(), record.ttl()));
-        changes.add(WireRecord.text(marks(record.key().name()), text(record), markTtl));
+    private void add(List<DnsResourceRecord> changes, ZoneRecord record) throws ZoneException {
+        changes.add(DnsResourceRecord.address(record.key().name(), record.address(), record.ttl()));
+        changes.add(DnsResourceRecord.text(marks(record.key().name()), text(record), markTtl));
     }
 
-    private void remove(List<WireRecord> changes, ZoneRecord record) throws ZoneException {
-        changes.add(WireRecord.address(record.key().name(), record.address(), 0).removed());
+    private void remove(List<DnsResourceRecord> changes, ZoneRecord record) throws ZoneException {
+        changes.add(DnsResourceRecord.address(record.key().name(), record.address(), 0)
+                .removed());
         if (record.mark().node().isPresent()) {
-            changes.add(
-                    WireRecord.text(marks(record.key().name()), text(record), 0).removed());
+            changes.add(DnsResourceRecord.text(marks(record.key().name()), text(record), 0)
+                    .removed());
         }
     }
 

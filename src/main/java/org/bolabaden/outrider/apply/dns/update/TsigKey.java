@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.secret.SecretFile;
  * @param algorithm such as {@code hmac-sha256}
  * @param secret the shared secret, which is never shown
  */
-record TsigKey(String name, String algorithm, Bytes secret) {
+record TsigKey(String name, String algorithm, ImmutableByteArray secret) {
     private static final int FUDGE_SECONDS = 300;
     private static final Map<String, String> ALGORITHMS = Map.of(
             "hmac-sha1", "HmacSHA1",
@@ -78,7 +78,7 @@ record TsigKey(String name, String algorithm, Bytes secret) {
             return new TsigKey(
                     name.toLowerCase(Locale.ROOT),
                     word,
-                    Bytes.of(Base64.getDecoder().decode(secret)));
+                    ImmutableByteArray.of(Base64.getDecoder().decode(secret)));
         } catch (IllegalArgumentException notBase64) {
             throw new IOException(file + ": the secret is not in base64", notBase64);
         }
@@ -90,7 +90,7 @@ record TsigKey(String name, String algorithm, Bytes secret) {
      * @param bytes the whole message, including the signature
      * @param mac the signature, which is also an input to the answer's signature
      */
-    record Signed(Bytes bytes, Bytes mac) {}
+    record Signed(ImmutableByteArray bytes, ImmutableByteArray mac) {}
 
     /** Signs a DNS message whose additional section is empty. */
     Signed sign(byte[] message, long seconds) throws IOException {
@@ -108,14 +108,15 @@ record TsigKey(String name, String algorithm, Bytes secret) {
                 .u16(0)
                 .toBytes();
         DnsWireFormat out = new DnsWireFormat().bytes(message);
-        new WireRecord(name, WireRecord.TSIG, WireRecord.ANY, 0, Bytes.of(data)).write(out);
+        new DnsResourceRecord(name, DnsResourceRecord.TSIG, DnsResourceRecord.ANY, 0, ImmutableByteArray.of(data))
+                .write(out);
         byte[] whole = out.toBytes();
         ByteBuffer.wrap(whole).putShort(10, (short) 1);
-        return new Signed(Bytes.of(whole), Bytes.of(mac));
+        return new Signed(ImmutableByteArray.of(whole), ImmutableByteArray.of(mac));
     }
 
     /** Verifies that the answer is signed with this key, and so comes from the server. */
-    void verify(WireMessage.Answer answer, Bytes requestMac, long seconds) throws IOException {
+    void verify(DnsMessageCodec.Answer answer, ImmutableByteArray requestMac, long seconds) throws IOException {
         if (answer.tsig().size() != 1) {
             throw new IOException("the DNS response is not signed with a TSIG key, so it is not trusted");
         }
@@ -148,7 +149,7 @@ record TsigKey(String name, String algorithm, Bytes secret) {
     private byte[] variables(long seconds, int fudge, int error, byte[] other) {
         return new DnsWireFormat()
                 .name(name)
-                .u16(WireRecord.ANY)
+                .u16(DnsResourceRecord.ANY)
                 .u32(0)
                 .name(algorithm)
                 .u48(seconds)

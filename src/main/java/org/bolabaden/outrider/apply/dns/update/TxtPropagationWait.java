@@ -83,13 +83,13 @@ public record TxtPropagationWait(int port, Duration longest, Duration blind, Lis
     }
 
     private static boolean has(NameServerClient server, TxtRecordClient.Text text) throws IOException {
-        WireMessage.Answer answer = server.query(text.name(), WireRecord.TXT, Optional.empty());
+        DnsMessageCodec.Answer answer = server.query(text.name(), DnsResourceRecord.TXT, Optional.empty());
         // A server that refuses, or has lost the zone, is skipped, as resolvers skip it too.
         if (answer.rcode() != 0 && !NameServerClient.words(answer.rcode()).equals("NXDOMAIN")) {
             throw new IOException(NameServerClient.words(answer.rcode()));
         }
         return answer.answers().stream()
                 .anyMatch(record ->
-                        record.type() == WireRecord.TXT && record.text().equals(text.value()));
+                        record.type() == DnsResourceRecord.TXT && record.text().equals(text.value()));
     }
 }

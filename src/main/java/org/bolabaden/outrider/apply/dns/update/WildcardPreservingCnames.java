@@ -39,8 +39,8 @@ record WildcardPreservingCnames(DynamicUpdateClient zone) {
                 zone.update(
                         List.of(),
                         List.of(
-                                WireRecord.alias(name, target, TTL),
-                                WireRecord.alias("*." + name, target, TTL),
+                                DnsResourceRecord.alias(name, target, TTL),
+                                DnsResourceRecord.alias("*." + name, target, TTL),
                                 mark(name, text)));
             } catch (IOException failed) {
                 throw new IOException(
@@ -56,11 +56,11 @@ record WildcardPreservingCnames(DynamicUpdateClient zone) {
     /** Removes the aliases that no other text needs, from the bottom up. Call it after the text is removed. */
     void remove(TxtRecordClient.Text text) throws IOException {
         for (String name : above(text)) {
-            WireRecord mark = mark(name, text);
-            List<WireRecord> all = List.of(
+            DnsResourceRecord mark = mark(name, text);
+            List<DnsResourceRecord> all = List.of(
                     mark.removed(),
-                    WireRecord.allRemoved(name, WireRecord.CNAME),
-                    WireRecord.allRemoved("*." + name, WireRecord.CNAME));
+                    DnsResourceRecord.allRemoved(name, DnsResourceRecord.CNAME),
+                    DnsResourceRecord.allRemoved("*." + name, DnsResourceRecord.CNAME));
             if (marks(name).contains(mark.text()) && !zone.update(List.of(mark.demanded()), all)) {
                 zone.update(List.of(), List.of(mark.removed()));
             }
@@ -75,22 +75,22 @@ record WildcardPreservingCnames(DynamicUpdateClient zone) {
                 .toList();
     }
 
-    private static WireRecord mark(String name, TxtRecordClient.Text text) {
-        return WireRecord.text(MARKS + name, MARK + text.value(), TTL);
+    private static DnsResourceRecord mark(String name, TxtRecordClient.Text text) {
+        return DnsResourceRecord.text(MARKS + name, MARK + text.value(), TTL);
     }
 
     private List<String> marks(String name) throws IOException {
-        return zone.ask(MARKS + name, WireRecord.TXT).stream()
-                .map(WireRecord::text)
+        return zone.ask(MARKS + name, DnsResourceRecord.TXT).stream()
+                .map(DnsResourceRecord::text)
                 .filter(text -> text.startsWith(MARK))
                 .toList();
     }
 
     /** Only an update's prerequisite can tell a name's own records from those of a wildcard. */
     private boolean isAnsweredByWildcard(String name) throws IOException {
-        for (int type : List.of(WireRecord.A, WireRecord.AAAA, WireRecord.MX)) {
+        for (int type : List.of(DnsResourceRecord.A, DnsResourceRecord.AAAA, DnsResourceRecord.MX)) {
             if (!zone.answers(name, type).isEmpty()) {
-                return !zone.update(List.of(WireRecord.demanded(name, WireRecord.ANY)), List.of());
+                return !zone.update(List.of(DnsResourceRecord.demanded(name, DnsResourceRecord.ANY)), List.of());
             }
         }
         return false;

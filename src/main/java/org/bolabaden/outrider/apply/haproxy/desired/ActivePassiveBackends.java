@@ -6,9 +6,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.ElectedActiveReplica;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.FleetRoutingPlan;
@@ -40,7 +40,7 @@ public final class ActivePassiveBackends {
                 || service.route().isEmpty()) {
             return;
         }
-        for (RouteForwardingPlan variant : service.route().orElseThrow().variants()) {
+        for (ForwardingRouterSettings variant : service.route().orElseThrow().variants()) {
             pools.put(
                     NodeForwardingBackendNames.ofWebSockets(service.name(), variant.scheme()),
                     pool(

@@ -11,13 +11,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.desired.UserBackendWeightPolicy.Found;
+import org.bolabaden.outrider.apply.haproxy.desired.HandWrittenBackendWeightPolicy.Found;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.Weight;
@@ -213,12 +213,12 @@ public record DesiredState(List<Pool> pools) {
             if (servers.isEmpty()
                     || !(followed
                             || ofUser
-                            || UserBackendWeightPolicy.is(found.values(), asksMoreThanOurs(service, backend)))) {
+                            || HandWrittenBackendWeightPolicy.is(found.values(), asksMoreThanOurs(service, backend)))) {
                 return new Pool(servers, leftOver, service.exclusive(), followed);
             }
             List<ServerState> all = members.getOrDefault(backend, List.of());
             ProxyStats whole = actual.backendStats().get(backend);
-            UserBackendWeightPolicy written = new UserBackendWeightPolicy(
+            HandWrittenBackendWeightPolicy written = new HandWrittenBackendWeightPolicy(
                     List.copyOf(found.values()),
                     service.options().shared(),
                     whole == null ? "" : whole.algorithm(),
@@ -258,7 +258,7 @@ public record DesiredState(List<Pool> pools) {
 
         /** Adjusts the server's weight and address where the user's haproxy.cfg takes precedence. */
         private Server asWritten(
-                Server server, @Nullable Found found, UserBackendWeightPolicy written, boolean exclusive) {
+                Server server, @Nullable Found found, HandWrittenBackendWeightPolicy written, boolean exclusive) {
             if (found == null) {
                 return server;
             }
@@ -295,7 +295,7 @@ public record DesiredState(List<Pool> pools) {
         private boolean asksMoreThanOurs(ServicePlan service, String backend) {
             return checks.ask(backend)
                     && service.servers().stream()
-                            .noneMatch(server -> server.backend().check() instanceof Check.Http);
+                            .noneMatch(server -> server.backend().check() instanceof HealthCheckDefinition.Http);
         }
 
         private ServerRef ref(Backend backend, String own, String edge) {

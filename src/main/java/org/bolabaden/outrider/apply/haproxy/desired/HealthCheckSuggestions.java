@@ -12,7 +12,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 
 /**
  * Suggests what to write into services.yaml when HAProxy's own check asks for more than ours, such as which server is
@@ -58,7 +58,8 @@ public final class HealthCheckSuggestions {
     }
 
     /** Returns the advice that lets our check see why HAProxy holds the server down; empty if no advice applies. */
-    public static Optional<String> toSee(Service service, Check ours, ServerState server, Optional<ProxyStats> row) {
+    public static Optional<String> toSee(
+            Service service, HealthCheckDefinition ours, ServerState server, Optional<ProxyStats> row) {
         boolean asks = !server.checkedWhereItServes()
                 || row.map(HealthCheckTypeDetector::result)
                         .filter(HealthCheckTypeDetector::asks)
@@ -79,11 +80,11 @@ public final class HealthCheckSuggestions {
                 .flatMap(actual::server);
     }
 
-    private static boolean asksTheSame(Check ours, ServerState server) {
+    private static boolean asksTheSame(HealthCheckDefinition ours, ServerState server) {
         return switch (ours) {
-            case Check.Tcp tcp -> tcp.expect().isPresent();
-            case Check.Tls tls -> false;
-            case Check.Http http ->
+            case HealthCheckDefinition.Tcp tcp -> tcp.expect().isPresent();
+            case HealthCheckDefinition.Tls tls -> false;
+            case HealthCheckDefinition.Http http ->
                 server.checkedWhereItServes() || http.common().port().isPresent();
             default -> true;
         };

@@ -11,9 +11,9 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
@@ -68,15 +68,15 @@ final class PeerForwardingBackends {
                 .filter(pool -> !pool.servers().isEmpty());
     }
 
-    private static Stream<RouteForwardingPlan> pooled(Service service) {
+    private static Stream<ForwardingRouterSettings> pooled(Service service) {
         return service.route().stream()
                 .flatMap(route -> route.variants().stream())
-                .filter(variant -> variant.hopKind() == RouteForwardingPlan.HopKind.PROXY_POOL);
+                .filter(variant -> variant.hopKind() == ForwardingRouterSettings.HopKind.PROXY_POOL);
     }
 
     private static DesiredState.Pool pool(
             ServicePlan plan,
-            RouteForwardingPlan variant,
+            ForwardingRouterSettings variant,
             List<NodeForwardingConfig.Target> targets,
             ActualState actual) {
         String name = NodeForwardingBackendNames.ofPool(plan.service().name(), variant.scheme());

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.haproxy.files;
 import java.time.Instant;
 import java.util.List;
 import org.bolabaden.outrider.apply.render.check.CandidateConfigFile;
-import org.bolabaden.outrider.apply.render.check.PreviousOutput;
+import org.bolabaden.outrider.apply.render.check.PreviousRenderedFile;
 import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
  *     trial bind.
  * @param surroundings supplies what our templates take from the machine and from the previous file
  */
-public record CompositeHaproxyConfigCheck(List<RenderedConfigCheck> judges, MachineTemplateVariables surroundings)
+public record CompositeHaproxyConfigCheck(List<RenderedConfigCheck> judges, Ipv6AndPreservedConfigProvider surroundings)
         implements RenderedConfigCheck, DiagnosticsProvider {
     @Override
     public List<Cause> causes(Instant now) {
@@ -39,7 +39,7 @@ public record CompositeHaproxyConfigCheck(List<RenderedConfigCheck> judges, Mach
     }
 
     @Override
-    public TemplateModel complete(TemplateModel model, PreviousOutput earlier) {
+    public TemplateModel complete(TemplateModel model, PreviousRenderedFile earlier) {
         return surroundings.complete(model, earlier);
     }
 

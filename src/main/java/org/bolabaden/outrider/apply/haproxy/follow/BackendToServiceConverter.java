@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.HaproxyBackendOverride;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -39,7 +39,7 @@ record BackendToServiceConverter(
         ActualState actual,
         HaproxyBackendOverride entry,
         Optional<HaproxyCfgHealthCheck> file,
-        Check.Schedule schedule) {
+        HealthCheckDefinition.Schedule schedule) {
     Optional<Service> service() {
         List<Backend> backends = backends();
         if (backends.isEmpty()) {
@@ -108,7 +108,7 @@ record BackendToServiceConverter(
     }
 
     private Backend backend(Endpoint called, ServerState server) {
-        Optional<Check> check = entry.check()
+        Optional<HealthCheckDefinition> check = entry.check()
                 .or(() -> file.filter(_ -> entry.primary().isEmpty()).flatMap(written -> written.of(server, schedule)));
         Optional<String> host = Optional.of(called.toString());
         boolean paused =
@@ -133,9 +133,9 @@ record BackendToServiceConverter(
     }
 
     /** A TLS server logs an error for each connection without a handshake. */
-    private Check connection(ServerState server) {
-        return new Check.Tcp(
-                new Check.Common(schedule),
+    private HealthCheckDefinition connection(ServerState server) {
+        return new HealthCheckDefinition.Tcp(
+                new HealthCheckDefinition.Common(schedule),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(HealthCheckTlsSettings.ON).filter(_ -> hasTlsPort(server)));

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.config.registry.HaproxyBackendOverride;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -45,7 +45,10 @@ record ConfiguredAndDiscoveredServices(
     }
 
     static ConfiguredAndDiscoveredServices of(
-            Registry written, Check.Schedule schedule, ActualState actual, Map<String, HaproxyCfgHealthCheck> checks) {
+            Registry written,
+            HealthCheckDefinition.Schedule schedule,
+            ActualState actual,
+            Map<String, HaproxyCfgHealthCheck> checks) {
         Map<String, List<ServerState>> backends = new TreeMap<>(actual.byBackend());
         backends.keySet()
                 .removeAll(

@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.haproxy.BackendBindsAndTrafficReader;
+import org.bolabaden.outrider.apply.haproxy.BackendListenAddressesAndTraffic;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.apply.haproxy.cfg.ServerCheckOptions;
 import org.bolabaden.outrider.apply.haproxy.cfg.SupportedHealthChecks;
 import org.bolabaden.outrider.apply.haproxy.cfg.UnimportedConfigLines;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.BackendProtocol;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
-import org.bolabaden.outrider.health.standby.PrimaryStandbyCheckRecognizer;
+import org.bolabaden.outrider.health.standby.DatabaseRoleCheckRecognizer;
 
 /** What haproxy.cfg says of one backend's health check and servers. It has no effects, and is not thread-safe. */
 final class HaproxyCfgHealthCheck {
@@ -37,7 +37,7 @@ final class HaproxyCfgHealthCheck {
     private final List<Integer> clientPorts;
 
     private HaproxyCfgHealthCheck(
-            ProxySection section, Optional<ProxySection> certain, List<BackendBindsAndTrafficReader.Bind> binds) {
+            ProxySection section, Optional<ProxySection> certain, List<BackendListenAddressesAndTraffic.Bind> binds) {
         copy = certain.map(HealthCheckCopier::new);
         clientPorts =
                 binds.stream().map(bind -> bind.address().port()).distinct().toList();
@@ -48,7 +48,7 @@ final class HaproxyCfgHealthCheck {
         namesRole = lines.take(ASKS).stream()
                 // A Host header may have any word.
                 .anyMatch(line ->
-                        PrimaryStandbyCheckRecognizer.namesRole(line.text().replaceFirst("(?is)\\shost[: ].*", "")));
+                        DatabaseRoleCheckRecognizer.namesRole(line.text().replaceFirst("(?is)\\shost[: ].*", "")));
         ServerCheckOptions defaults = ServerCheckOptions.NONE;
         for (ProxySection.Line line : lines.rest()) {
             switch (line.word(0)) {
@@ -66,7 +66,7 @@ final class HaproxyCfgHealthCheck {
      * @param changed true if the file has changed since HAProxy loaded it, so that no check is copied
      */
     static Map<String, HaproxyCfgHealthCheck> byBackend(String text, boolean changed) {
-        Map<String, List<BackendBindsAndTrafficReader.Bind>> binds = BackendBindsAndTrafficReader.parse(text);
+        Map<String, List<BackendListenAddressesAndTraffic.Bind>> binds = BackendListenAddressesAndTraffic.parse(text);
         // A file without defaults may be one of several that HAProxy has loaded.
         List<ProxySection> sections = ProxySection.of(RARE_ESCAPE.matcher(text).replaceAll("\\$"), false);
         Map<String, ProxySection> certain = changed ? Map.of() : SupportedHealthChecks.of(sections);
@@ -121,7 +121,7 @@ final class HaproxyCfgHealthCheck {
     }
 
     /** Returns a copy of the server's check; empty if it has none, if that only connects, or if the copy is not certain. */
-    Optional<Check> of(ServerState server, Check.Schedule usual) {
+    Optional<HealthCheckDefinition> of(ServerState server, HealthCheckDefinition.Schedule usual) {
         if (copy.isEmpty() || !server.checkEnabled()) {
             return Optional.empty();
         }
@@ -131,11 +131,12 @@ final class HaproxyCfgHealthCheck {
     }
 
     /** A healthy server is asked no more often than the file says, and has as long to answer. */
-    private Optional<Check.Schedule> schedule(ServerCheckOptions options, Check.Schedule usual) {
+    private Optional<HealthCheckDefinition.Schedule> schedule(
+            ServerCheckOptions options, HealthCheckDefinition.Schedule usual) {
         String inter = options.value("inter").orElse(DEFAULT_INTERVAL);
         return duration(inter)
                 .flatMap(interval -> duration(timeout.orElse(inter))
-                        .map(limit -> new Check.Schedule(
+                        .map(limit -> new HealthCheckDefinition.Schedule(
                                 between(usual.interval(), interval, Duration.ofDays(1)),
                                 between(usual.timeout(), limit, Duration.ofMinutes(1)))));
     }

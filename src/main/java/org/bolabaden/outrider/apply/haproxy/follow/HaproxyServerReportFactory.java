@@ -10,7 +10,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.health.followed.HaproxyServerReport;
-import org.bolabaden.outrider.health.standby.PrimaryStandbyCheckRecognizer;
+import org.bolabaden.outrider.health.standby.DatabaseRoleCheckRecognizer;
 
 /** Translates what HAProxy's socket shows of a server into a {@link HaproxyServerReport}. Pure. */
 record HaproxyServerReportFactory(ActualState actual, HaproxyCheckTimings checks) {
@@ -76,7 +76,7 @@ record HaproxyServerReportFactory(ActualState actual, HaproxyCheckTimings checks
             case "L4OK", "L6OK", "L7OK", "L7OKC", "PROCOK" -> HaproxyServerReport.Answer.PASSED;
             case "L4CON", "L4TOUT" -> HaproxyServerReport.Answer.NO_CONNECTION;
             case "L7STS", "L7RSP" ->
-                declinedIf(row, failure -> PrimaryStandbyCheckRecognizer.mayDeclineWith(failure.code()));
+                declinedIf(row, failure -> DatabaseRoleCheckRecognizer.mayDeclineWith(failure.code()));
             // HAProxy waits for what a step expects until its timeout, however soon a replica has answered.
             case "L7TOUT" ->
                 declinedIf(
@@ -98,8 +98,8 @@ record HaproxyServerReportFactory(ActualState actual, HaproxyCheckTimings checks
     private static HaproxyServerReport.Question question(ServerState server, ProxyStats row) {
         if (row.failure()
                 .filter(failure -> failure.expectedRole()
-                        || (server.port() == PrimaryStandbyCheckRecognizer.VAULT_PORT
-                                && PrimaryStandbyCheckRecognizer.isOfVaultStandby(failure.code())))
+                        || (server.port() == DatabaseRoleCheckRecognizer.VAULT_PORT
+                                && DatabaseRoleCheckRecognizer.isOfVaultStandby(failure.code())))
                 .isPresent()) {
             return HaproxyServerReport.Question.ROLE;
         }
@@ -113,7 +113,7 @@ record HaproxyServerReportFactory(ActualState actual, HaproxyCheckTimings checks
                     ? HaproxyServerReport.Question.PERHAPS_ROLE
                     : HaproxyServerReport.Question.HEALTH;
         }
-        return server.checkPort() == PrimaryStandbyCheckRecognizer.PATRONI_PORT
+        return server.checkPort() == DatabaseRoleCheckRecognizer.PATRONI_PORT
                 ? HaproxyServerReport.Question.PATRONI
                 : HaproxyServerReport.Question.PERHAPS_ROLE;
     }

@@ -13,14 +13,14 @@ import org.bolabaden.outrider.apply.haproxy.cfg.ServerCheckOptions;
 import org.bolabaden.outrider.apply.haproxy.cfg.SupportedHealthChecks;
 import org.bolabaden.outrider.apply.haproxy.cfg.UnimportedConfigLines;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.load.HealthCheckParser;
 import org.bolabaden.outrider.support.names.HostName;
 
 /** Copies one of the {@link SupportedHealthChecks} for each server that Outrider can reach as HAProxy's check does. Not thread-safe. */
 final class HealthCheckCopier {
     private final Draft draft = new Draft();
-    private final Map<List<Object>, Optional<Check>> made = new HashMap<>();
+    private final Map<List<Object>, Optional<HealthCheckDefinition>> made = new HashMap<>();
     private final String httpVersion;
     // Such a line makes HAProxy connect without the server's TLS and PROXY protocol.
     private final boolean bareConnect;
@@ -35,7 +35,8 @@ final class HealthCheckCopier {
     }
 
     /** Returns the copy for a server; empty if HAProxy's check only connects, or if the copy could differ. */
-    Optional<Check> of(ServerState server, ServerCheckOptions options, Check.Schedule schedule) {
+    Optional<HealthCheckDefinition> of(
+            ServerState server, ServerCheckOptions options, HealthCheckDefinition.Schedule schedule) {
         if (!draft.whole || draft.check.path("type").asText().equals("tcp") || !connectsAlike(server, options)) {
             return Optional.empty();
         }
@@ -77,9 +78,9 @@ final class HealthCheckCopier {
         return keys;
     }
 
-    private Check literal(Check check) {
-        return check instanceof Check.Http http
-                ? new Check.Http(
+    private HealthCheckDefinition literal(HealthCheckDefinition check) {
+        return check instanceof HealthCheckDefinition.Http http
+                ? new HealthCheckDefinition.Http(
                         http.common(), http.request().literal(httpVersion), http.expect(), http.tls(), http.version())
                 : check;
     }

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.apply.haproxy.files.ConfigErrorParser;
 import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 import org.bolabaden.outrider.apply.render.ReloadStrategy;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
@@ -42,7 +42,7 @@ public final class HaproxyReload implements ReloadStrategy {
 
     private final Optional<RuntimeSocket> runtime;
     private final Optional<MasterSocket> master;
-    private final Optional<HaproxyPlanApplier> applier;
+    private final Optional<HaproxyReconcileLoop> applier;
     private final ProcessRunner commands;
     private final Consumer<Outcome> listener;
     private final Duration limit;
@@ -65,7 +65,7 @@ public final class HaproxyReload implements ReloadStrategy {
     public HaproxyReload(
             Optional<RuntimeSocket> runtime,
             Optional<MasterSocket> master,
-            Optional<HaproxyPlanApplier> applier,
+            Optional<HaproxyReconcileLoop> applier,
             ProcessRunner commands,
             Consumer<Outcome> listener,
             Duration limit) {
@@ -76,7 +76,7 @@ public final class HaproxyReload implements ReloadStrategy {
     public HaproxyReload(
             Optional<RuntimeSocket> runtime,
             Optional<MasterSocket> master,
-            Optional<HaproxyPlanApplier> applier,
+            Optional<HaproxyReconcileLoop> applier,
             ProcessRunner commands,
             Consumer<Outcome> listener,
             Duration limit,
@@ -229,7 +229,7 @@ public final class HaproxyReload implements ReloadStrategy {
             return defined.stream().filter(name -> !running.contains(name)).toList();
         } catch (IOException notRunning) {
             // HAProxy is not running, so report no proxy as missing: it reads the file when it starts.
-            // HaproxyPlanApplier
+            // HaproxyReconcileLoop
             // reports the outage.
             return List.of();
         }

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.HaproxyProcessList;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
-import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 
 /**
  * Waits for the new worker of a reload. An answering socket proves nothing: the old worker answers too, and commands
@@ -103,7 +103,7 @@ final class ReloadVerifier {
      * @param end the {@code ClockAndSleeper.nanos()} at which to give up
      * @return what could not be proven in time; empty if everything was
      */
-    Optional<String> prove(long pid, Optional<HaproxyPlanApplier> applier, long end) {
+    Optional<String> prove(long pid, Optional<HaproxyReconcileLoop> applier, long end) {
         if (applier.isPresent()) {
             return follows(applier.get(), pid, end)
                     ? Optional.empty()
@@ -153,7 +153,7 @@ final class ReloadVerifier {
                 || now.uptimeSeconds() < workerBefore.get().uptimeSeconds();
     }
 
-    private boolean follows(HaproxyPlanApplier applier, long pid, long end) {
+    private boolean follows(HaproxyReconcileLoop applier, long pid, long end) {
         long lookAt = ticks.nanos();
         while (!applier.followed(pid)) {
             if (ticks.nanos() - lookAt >= 0) {

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
-import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 
 /**
@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
  * @param master knows the old workers; if empty, their sessions are not counted
  * @param applier knows which backend each of HAProxy's servers stands for
  */
-public record BackendSessionCounter(RuntimeSocket socket, Optional<MasterSocket> master, HaproxyPlanApplier applier) {
+public record BackendSessionCounter(RuntimeSocket socket, Optional<MasterSocket> master, HaproxyReconcileLoop applier) {
     /**
      * The load of one backend's server.
      *

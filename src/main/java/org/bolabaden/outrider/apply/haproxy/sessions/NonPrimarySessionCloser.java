@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Cuts the sessions to all servers of a single-primary pool but the offered one, in the current worker and in old
  * workers. It runs on its own thread, and looks often after a switch or a reload, then every few seconds. Without such
- * a pool its thread only runs the {@link OldWorkerLimitEnforcer}.
+ * a pool its thread only runs the {@link OldWorkerSessionLimitEnforcer}.
  *
  * <p>The applier shuts a server's sessions in the same line that takes the server out; this class handles the sessions
  * that the applier cannot reach or that end late. Stopping it changes nothing in HAProxy.
@@ -45,7 +45,7 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
 
     private final CurrentWorkerSessions current;
     private final OldWorkerSessionCloser old;
-    private final Optional<OldWorkerLimitEnforcer> sweep;
+    private final Optional<OldWorkerSessionLimitEnforcer> sweep;
     private final EventSink events;
     private final PrimarySwitchListener listener;
     private final Clock clock;
@@ -70,7 +70,7 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
     public NonPrimarySessionCloser(
             RuntimeSocket socket,
             Optional<MasterSocket> master,
-            Optional<OldWorkerLimitEnforcer> sweep,
+            Optional<OldWorkerSessionLimitEnforcer> sweep,
             EventSink events,
             PrimarySwitchListener listener,
             Clock clock,
@@ -148,7 +148,7 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
             schedule.checkSoon(ticks.nanos());
         }
         old.reloaded();
-        sweep.ifPresent(OldWorkerLimitEnforcer::reloaded);
+        sweep.ifPresent(OldWorkerSessionLimitEnforcer::reloaded);
         worker.wake();
     }
 
@@ -204,7 +204,7 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
         try {
             return current.cut(Set.copyOf(pools.pools().keySet()), this::stale);
         } catch (IOException gone) {
-            // Do not report the error here: HaproxyPlanApplier already reports that HAProxy does not answer.
+            // Do not report the error here: HaproxyReconcileLoop already reports that HAProxy does not answer.
             return null;
         }
     }

@@ -36,8 +36,8 @@ public record CurrentWorkerSessions(RuntimeSocket socket) {
         found.putAll(hidden(backends, found.keySet()));
         found.entrySet().removeIf(entry -> entry.getValue() == 0 || !stale.test(entry.getKey()));
         if (!found.isEmpty()) {
-            List<Command> cuts = new ArrayList<>();
-            found.keySet().forEach(server -> cuts.add(new Command.ShutSessions(server)));
+            List<RuntimeApiCommand> cuts = new ArrayList<>();
+            found.keySet().forEach(server -> cuts.add(new RuntimeApiCommand.ShutSessions(server)));
             socket.send(cuts);
             for (Session session : Session.parseHungUp(socket.say("show sess"))) {
                 found.computeIfPresent(session.server(), (_, count) -> count > 1 ? count - 1 : null);

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.apply.haproxy.socket;
 
 /**
- * HAProxy's reply to one {@link Command}. There is no status code: the text decides.
+ * HAProxy's reply to one {@link RuntimeApiCommand}. There is no status code: the text decides.
  *
  * @param accepted whether HAProxy says that it carried the command out; only reading back proves it
  * @param text HAProxy's text without trailing line breaks; may be empty

@@ -109,15 +109,15 @@ public final class RuntimeSocket {
     }
 
     /** Sends the commands in their order, and returns what HAProxy said to each. */
-    public List<RuntimeReply> send(List<Command> commands) throws IOException {
+    public List<RuntimeReply> send(List<RuntimeApiCommand> commands) throws IOException {
         List<RuntimeReply> replies = new ArrayList<>(commands.size());
-        for (List<Command> line : pack(commands)) {
+        for (List<RuntimeApiCommand> line : pack(commands)) {
             String answer = exchange.say(
-                    String.join(";", line.stream().map(Command::line).toList()));
+                    String.join(";", line.stream().map(RuntimeApiCommand::line).toList()));
             List<String> texts = line.size() == 1 ? List.of(answer) : split(answer);
             boolean clear = texts.size() == line.size();
             for (int i = 0; i < line.size(); i++) {
-                Command command = line.get(i);
+                RuntimeApiCommand command = line.get(i);
                 // On HAProxy 2.6 some errors lack their closing blank line, so replies cannot be matched to commands.
                 // Each command is then sent again alone, which is safe.
                 replies.add(command.judge(clear ? texts.get(i) : exchange.say(command.line())));
@@ -131,12 +131,12 @@ public final class RuntimeSocket {
      * do not fit one line. A single-primary pool's {@code new ready; old maint} always fits, unless it has 25 servers
      * with the longest names.
      */
-    public static List<List<Command>> pack(List<Command> commands) {
-        List<List<Command>> lines = new ArrayList<>();
-        List<Command> line = new ArrayList<>();
+    public static List<List<RuntimeApiCommand>> pack(List<RuntimeApiCommand> commands) {
+        List<List<RuntimeApiCommand>> lines = new ArrayList<>();
+        List<RuntimeApiCommand> line = new ArrayList<>();
         int length = 0;
         for (int i = 0; i < commands.size(); i++) {
-            Command command = commands.get(i);
+            RuntimeApiCommand command = commands.get(i);
             int more = command.line().length() + 1;
             boolean begins = i == 0 || !sameBackend(command, commands.get(i - 1));
             int run = begins ? run(commands, i) : more;
@@ -156,7 +156,7 @@ public final class RuntimeSocket {
     }
 
     /** Returns the length of the consecutive commands for one backend, starting at the given index. */
-    private static int run(List<Command> commands, int from) {
+    private static int run(List<RuntimeApiCommand> commands, int from) {
         int length = 0;
         for (int i = from; i < commands.size() && sameBackend(commands.get(i), commands.get(from)); i++) {
             length += commands.get(i).line().length() + 1;
@@ -164,7 +164,7 @@ public final class RuntimeSocket {
         return length;
     }
 
-    private static boolean sameBackend(Command one, Command other) {
+    private static boolean sameBackend(RuntimeApiCommand one, RuntimeApiCommand other) {
         return one.server().backend().equals(other.server().backend());
     }
 

@@ -13,12 +13,12 @@ import org.bolabaden.outrider.apply.haproxy.desired.BackendServerLines;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.AddServer;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.EnableHealth;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.HealthDown;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.SetFullWeight;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.SetWeight;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.AddServer;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.EnableHealth;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.HealthDown;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.SetFullWeight;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.SetWeight;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerOptions;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
@@ -71,8 +71,12 @@ final class AddServerCommandBuilder {
      * @param delivered the number of the last plan whose rendered files were loaded or have failed; a reload may still
      *     add the servers of a later plan
      */
-    List<Command> completed(
-            List<Command> todo, Plan plan, ServiceToHaproxyMapping mapping, ActualState actual, long delivered) {
+    List<RuntimeApiCommand> completed(
+            List<RuntimeApiCommand> todo,
+            Plan plan,
+            ServiceToHaproxyMapping mapping,
+            ActualState actual,
+            long delivered) {
         List<AddServer> additions = todo.stream()
                 .filter(AddServer.class::isInstance)
                 .map(AddServer.class::cast)
@@ -131,7 +135,7 @@ final class AddServerCommandBuilder {
      * Drops the commands that would stop the traffic to a standby server when the server that should take over could
      * not be added to HAProxy.
      */
-    List<Command> sparing(Set<ServerRef> absent, List<Command> todo) {
+    List<RuntimeApiCommand> sparing(Set<ServerRef> absent, List<RuntimeApiCommand> todo) {
         Pass pass = latest;
         return absent.isEmpty() || pass == null
                 ? todo
@@ -164,14 +168,15 @@ final class AddServerCommandBuilder {
         return weights.size() == 1 && weights.getFirst() > 0 ? new Weight(weights.getFirst()) : add.initial();
     }
 
-    private static boolean silences(Command command) {
+    private static boolean silences(RuntimeApiCommand command) {
         return (command instanceof SetWeight set && set.weight().equals(Weight.ZERO))
                 || (command instanceof SetFullWeight share && !share.full());
     }
 
-    private static List<Command> completed(List<Command> todo, Map<ServerRef, AddServer> reached, Set<ServerRef> left) {
-        List<Command> all = new ArrayList<>();
-        for (Command command : todo) {
+    private static List<RuntimeApiCommand> completed(
+            List<RuntimeApiCommand> todo, Map<ServerRef, AddServer> reached, Set<ServerRef> left) {
+        List<RuntimeApiCommand> all = new ArrayList<>();
+        for (RuntimeApiCommand command : todo) {
             AddServer add = reached.get(command.server());
             boolean ofCheck = command instanceof EnableHealth || command instanceof HealthDown;
             // A server without a check must not be marked down, or it would stay down for good.

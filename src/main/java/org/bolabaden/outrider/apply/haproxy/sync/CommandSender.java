@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.AddServer;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.CountSessions;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.SetWeight;
 import org.bolabaden.outrider.apply.haproxy.socket.CurrentWorkerSessions;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.AddServer;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.CountSessions;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.SetWeight;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeReply;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -28,7 +28,7 @@ final class CommandSender {
     private final RejectedCommands rejected;
     private final AddServerCommandBuilder additions;
     private final ForcedDownServers holds;
-    private final Consumer<Command> carriedOut;
+    private final Consumer<RuntimeApiCommand> carriedOut;
     private final Map<ServerRef, Integer> counted = new HashMap<>();
     private final Set<String> fixedWeights = new HashSet<>();
     // The servers whose checks we have paused while they are being removed.
@@ -42,7 +42,7 @@ final class CommandSender {
             RejectedCommands rejected,
             AddServerCommandBuilder additions,
             ForcedDownServers holds,
-            Consumer<Command> carriedOut) {
+            Consumer<RuntimeApiCommand> carriedOut) {
         this.socket = socket;
         this.listener = listener;
         this.rejected = rejected;
@@ -69,8 +69,10 @@ final class CommandSender {
     }
 
     /** Returns the commands that resume the checks which we have paused. */
-    List<Command> resumptions() {
-        return paused.stream().<Command>map(Command.EnableHealth::new).toList();
+    List<RuntimeApiCommand> resumptions() {
+        return paused.stream()
+                .<RuntimeApiCommand>map(RuntimeApiCommand.EnableHealth::new)
+                .toList();
     }
 
     /** Notes a full reading, after which the refused commands are tried again. */
@@ -87,21 +89,22 @@ final class CommandSender {
     }
 
     /** Sends the additions first, and then the commands for the servers that exist. */
-    void send(List<Command> todo, ActualState last) throws IOException {
+    void send(List<RuntimeApiCommand> todo, ActualState last) throws IOException {
         int refused = 0;
         Set<ServerRef> absent = new HashSet<>();
-        List<Command> additions =
+        List<RuntimeApiCommand> additions =
                 todo.stream().filter(command -> command instanceof AddServer).toList();
         refused += judge(additions, socket.send(additions), absent, last);
-        List<Command> present = todo.stream()
+        List<RuntimeApiCommand> present = todo.stream()
                 .filter(command -> !(command instanceof AddServer) && !absent.contains(command.server()))
                 .toList();
-        List<Command> rest = this.additions.sparing(absent, present);
+        List<RuntimeApiCommand> rest = this.additions.sparing(absent, present);
         refused += judge(rest, socket.send(rest), absent, last);
         listener.commands(additions.size() + rest.size() - refused, refused);
     }
 
-    private int judge(List<Command> commands, List<RuntimeReply> replies, Set<ServerRef> absent, ActualState last)
+    private int judge(
+            List<RuntimeApiCommand> commands, List<RuntimeReply> replies, Set<ServerRef> absent, ActualState last)
             throws UnreadableReplyException {
         int refused = 0;
         for (int i = 0; i < commands.size(); i++) {
@@ -116,14 +119,15 @@ final class CommandSender {
         return refused;
     }
 
-    private void accepted(Command command, String text, ActualState last) throws UnreadableReplyException {
+    private void accepted(RuntimeApiCommand command, String text, ActualState last) throws UnreadableReplyException {
         rejected.accepted(command);
         carriedOut.accept(command);
         if (command instanceof AddServer add && add.backup()) {
             addedBackups.add(add.server());
-        } else if (command instanceof Command.DisableHealth) {
+        } else if (command instanceof RuntimeApiCommand.DisableHealth) {
             paused.add(command.server());
-        } else if (command instanceof Command.EnableHealth || command instanceof Command.DeleteServer) {
+        } else if (command instanceof RuntimeApiCommand.EnableHealth
+                || command instanceof RuntimeApiCommand.DeleteServer) {
             paused.remove(command.server());
         } else if (command instanceof CountSessions) {
             Map<ServerRef, Integer> sessions = CurrentWorkerSessions.count(text);
@@ -145,7 +149,7 @@ final class CommandSender {
         return sessions;
     }
 
-    private void refused(Command command, String text, Set<ServerRef> absent) {
+    private void refused(RuntimeApiCommand command, String text, Set<ServerRef> absent) {
         if (command instanceof SetWeight && text.contains("static LB algorithm")) {
             // This backend's algorithm accepts only weights of 0 % or 100 %. Remember that for the next attempt.
             fixedWeights.add(command.server().backend());

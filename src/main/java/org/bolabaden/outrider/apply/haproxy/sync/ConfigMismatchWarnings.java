@@ -17,8 +17,8 @@ import org.bolabaden.outrider.apply.haproxy.desired.AuxiliaryBackendNames;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState.Pool;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState.Server;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.Service;
@@ -34,7 +34,7 @@ import org.bolabaden.outrider.support.cause.Condition;
 public final class ConfigMismatchWarnings {
     private static final int MAX_LINES = 10;
 
-    private final ReconciliationSnapshot compared;
+    private final DesiredAndActualState compared;
     private final Set<String> steered;
     private final Map<String, List<ServerState>> members;
     // The servers of the backends that no service has, by address and port.
@@ -42,7 +42,7 @@ public final class ConfigMismatchWarnings {
 
     private record Difference(String found, String remedy) {}
 
-    private ConfigMismatchWarnings(ReconciliationSnapshot compared) {
+    private ConfigMismatchWarnings(DesiredAndActualState compared) {
         this.compared = compared;
         this.members = compared.actual().byBackend();
         this.steered = new HashSet<>(compared.mapping().backends().values());
@@ -56,14 +56,15 @@ public final class ConfigMismatchWarnings {
     }
 
     /** Returns one note for each service that differs. */
-    public static Stream<Cause> of(ReconciliationSnapshot compared, Instant now) {
+    public static Stream<Cause> of(DesiredAndActualState compared, Instant now) {
         if (compared.handWritten().findAny().isEmpty()) {
             return Stream.empty();
         }
         ConfigMismatchWarnings differences = new ConfigMismatchWarnings(compared);
         return compared.handWritten()
                 .flatMap(pool -> Stream.concat(
-                        differences.note(pool, now).stream(), ManualWeightNotice.note(pool, compared, now).stream()));
+                        differences.note(pool, now).stream(),
+                        ManuallySetWeightsNotice.note(pool, compared, now).stream()));
     }
 
     private Optional<Cause> note(Pool pool, Instant now) {
@@ -155,7 +156,7 @@ public final class ConfigMismatchWarnings {
 
     private Optional<Difference> lastingDrain(ServerState now) {
         return when(
-                compared.lostAtAKill().contains(new Command.SetState(now.ref(), Admin.READY)),
+                compared.lostAtAKill().contains(new RuntimeApiCommand.SetState(now.ref(), Admin.READY)),
                 () -> now.ref() + " is not the primary, and would stay drained if Outrider were killed. It needs "
                         + line(now, "check inter 1s rise 2") + ".",
                 "In haproxy.cfg, give each server its own 'check', without 'track', and keep its other options.");
@@ -163,7 +164,7 @@ public final class ConfigMismatchWarnings {
 
     private Optional<Difference> lastingWeight(ServerState now) {
         return when(
-                compared.lostAtAKill().contains(new Command.SetFullWeight(now.ref(), true)),
+                compared.lostAtAKill().contains(new RuntimeApiCommand.SetFullWeight(now.ref(), true)),
                 () -> now.ref()
                         + " would keep the weight 0 if Outrider were killed, even as the last server. A spare needs "
                         + line(now, "check backup") + ".",
@@ -217,7 +218,7 @@ public final class ConfigMismatchWarnings {
             return Optional.empty();
         }
         if (!now.checkConfigured()) {
-            String effect = compared.lostAtAKill().contains(new Command.HealthUp(now.ref()))
+            String effect = compared.lostAtAKill().contains(new RuntimeApiCommand.HealthUp(now.ref()))
                     ? "it would stay down if Outrider were killed"
                     : "a failure is detected only while Outrider runs";
             return Optional.of(new Difference(

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.SetFullWeight;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.SetWeight;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.SetFullWeight;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.SetWeight;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.plan.Plan;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,7 @@ final class DriftDetector {
         proven = null;
     }
 
-    List<Command> drifted(Plan plan, DesiredState desired, ActualState state, List<Command> todo) {
+    List<RuntimeApiCommand> drifted(Plan plan, DesiredState desired, ActualState state, List<RuntimeApiCommand> todo) {
         if (todo.isEmpty() || !plan.equals(proven)) {
             return List.of();
         }
@@ -52,9 +52,9 @@ final class DriftDetector {
     }
 
     /** Returns true if the command follows from a result of HAProxy's own check, which is no change by hand. */
-    private boolean answersACheck(Command command, ActualState state) {
+    private boolean answersACheck(RuntimeApiCommand command, ActualState state) {
         return holds.cannotHold(command.server())
-                || (command instanceof Command.HealthDown
+                || (command instanceof RuntimeApiCommand.HealthDown
                         && state.server(command.server())
                                 .filter(server -> server.checkEnabled() || server.agentEnabled())
                                 .isPresent());
@@ -65,7 +65,7 @@ final class DriftDetector {
      * found other servers up or down. Such a command is not reported as drift.
      */
     private static boolean follows(
-            Command command, DesiredState.@Nullable Server before, DesiredState.@Nullable Server now) {
+            RuntimeApiCommand command, DesiredState.@Nullable Server before, DesiredState.@Nullable Server now) {
         return (command instanceof SetWeight || command instanceof SetFullWeight)
                 && before != null
                 && now != null

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.plan.ServerPlan;
 
@@ -18,17 +18,18 @@ import org.bolabaden.outrider.plan.ServerPlan;
 public record DryRunChanges(Map<String, String> removed, Map<String, String> lowered) {
     public static final DryRunChanges NONE = new DryRunChanges(Map.of(), Map.of());
 
-    static DryRunChanges of(List<Command> due, ReconciliationSnapshot compared) {
+    static DryRunChanges of(List<RuntimeApiCommand> due, DesiredAndActualState compared) {
         if (due.isEmpty()) {
             return NONE;
         }
         Set<ServerRef> out = new HashSet<>();
         Set<String> weighted = new HashSet<>();
-        for (Command command : due) {
+        for (RuntimeApiCommand command : due) {
             switch (command) {
-                case Command.HealthDown _, Command.SetState _ -> out.add(command.server());
+                case RuntimeApiCommand.HealthDown _, RuntimeApiCommand.SetState _ -> out.add(command.server());
                 // A server of weight 1 loses its share when the others are raised.
-                case Command.SetWeight _ -> weighted.add(command.server().backend());
+                case RuntimeApiCommand.SetWeight _ ->
+                    weighted.add(command.server().backend());
                 default -> {}
             }
         }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -31,11 +31,11 @@ public final class DryRunCommandReporter {
     }
 
     /** Takes the commands that are due. They stay due, so each kind is reported once for a server, until it is no longer needed. */
-    void take(List<Command> due, ReconciliationSnapshot compared) {
+    void take(List<RuntimeApiCommand> due, DesiredAndActualState compared) {
         Set<List<Object>> now = new HashSet<>();
         Map<ServerRef, DesiredState.Server> servers =
                 due.isEmpty() ? Map.of() : compared.desired().byRef();
-        for (Command command : due) {
+        for (RuntimeApiCommand command : due) {
             List<Object> kind = List.of(command.server(), command.getClass());
             if (changesSomething(command, compared.actual()) && now.add(kind) && !open.contains(kind)) {
                 report(
@@ -56,17 +56,17 @@ public final class DryRunCommandReporter {
         return changes;
     }
 
-    private static boolean changesSomething(Command command, ActualState actual) {
+    private static boolean changesSomething(RuntimeApiCommand command, ActualState actual) {
         return switch (command) {
-            case Command.CountSessions _ -> false;
-            case Command.ShutSessions _ -> actual.sessions(command.server()) > 0;
-            case Command.HealthDown _ ->
+            case RuntimeApiCommand.CountSessions _ -> false;
+            case RuntimeApiCommand.ShutSessions _ -> actual.sessions(command.server()) > 0;
+            case RuntimeApiCommand.HealthDown _ ->
                 actual.server(command.server()).filter(ServerState::serving).isPresent();
             default -> true;
         };
     }
 
-    private void report(Command command, Optional<BackendId> backend, Plan plan) {
+    private void report(RuntimeApiCommand command, Optional<BackendId> backend, Plan plan) {
         String why = backend.map(id -> plan.services().get(id.service())).stream()
                 .flatMap(service -> service.servers().stream())
                 .filter(server -> backend.equals(Optional.of(server.backend().id())))
@@ -79,12 +79,12 @@ public final class DryRunCommandReporter {
                 .reason(line));
     }
 
-    private static String words(Command command) {
+    private static String words(RuntimeApiCommand command) {
         return switch (command) {
-            case Command.HealthDown _ -> "taken " + command.server() + " out";
-            case Command.HealthUp _ -> "brought " + command.server() + " back";
-            case Command.SetWeight set -> "given " + command.server() + " the weight " + set.weight();
-            case Command.AddServer _ -> "added " + command.server();
+            case RuntimeApiCommand.HealthDown _ -> "taken " + command.server() + " out";
+            case RuntimeApiCommand.HealthUp _ -> "brought " + command.server() + " back";
+            case RuntimeApiCommand.SetWeight set -> "given " + command.server() + " the weight " + set.weight();
+            case RuntimeApiCommand.AddServer _ -> "added " + command.server();
             default -> "sent '" + command.line() + "'";
         };
     }

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
@@ -42,8 +42,8 @@ final class ForcedDownServers {
     private final Set<ServerRef> tracking = new HashSet<>();
     private final Set<ServerRef> quick = new HashSet<>();
     private final Set<ServerRef> besidePrimary = new HashSet<>();
-    private final List<Command> renewal = new ArrayList<>();
-    private final List<Command> handBack = new ArrayList<>();
+    private final List<RuntimeApiCommand> renewal = new ArrayList<>();
+    private final List<RuntimeApiCommand> handBack = new ArrayList<>();
     private final Map<ServerRef, Long> foundUpAt = new HashMap<>();
     private long renewedAt;
 
@@ -99,12 +99,12 @@ final class ForcedDownServers {
             changes.setDown(
                     ref, !exclusive && changes.isRendered(ref) && server.is(Order.SERVE_AS_IF_UP) && now.checkedDown());
         } else if (out && exclusive && change.admin() == Admin.DRAIN) {
-            handBack.add(new Command.SetState(ref, Admin.READY));
+            handBack.add(new RuntimeApiCommand.SetState(ref, Admin.READY));
         } else if (server.handling().leftToHaproxy() && now.checkConfigured()) {
             changes.setDown(ref, false);
         } else if (change.down()) {
             if (out && (now.checkEnabled() || now.agentEnabled())) {
-                renewal.add(new Command.HealthDown(ref));
+                renewal.add(new RuntimeApiCommand.HealthDown(ref));
             }
             if (exclusive) {
                 besidePrimary.add(ref);
@@ -114,10 +114,10 @@ final class ForcedDownServers {
             return;
         }
         if (changes.of(ref).down() && !now.checkEnabled()) {
-            handBack.add(new Command.HealthUp(ref));
+            handBack.add(new RuntimeApiCommand.HealthUp(ref));
         }
         if (change.weight().equals(Optional.of(0)) && now.weight() == 0) {
-            handBack.add(new Command.SetFullWeight(ref, true));
+            handBack.add(new RuntimeApiCommand.SetFullWeight(ref, true));
         }
     }
 
@@ -152,14 +152,14 @@ final class ForcedDownServers {
     }
 
     /** Returns the commands that hold the servers down a little longer. */
-    List<Command> renew(long now) {
+    List<RuntimeApiCommand> renew(long now) {
         renewedAt = now;
         foundUpAt.clear();
         return List.copyOf(renewal);
     }
 
     /** Returns the commands that end the holds which would outlast Outrider. */
-    List<Command> handBack() {
+    List<RuntimeApiCommand> handBack() {
         return List.copyOf(handBack);
     }
 
@@ -167,8 +167,8 @@ final class ForcedDownServers {
      * Returns the commands that would end the holds which these commands begin, where no check would. A pool with a primary is left
      * out, because a failover must not wait.
      */
-    static List<Command> handBackOf(
-            List<Command> todo, DesiredState desired, ActualState actual, OutriderOverrideTracker changes) {
+    static List<RuntimeApiCommand> handBackOf(
+            List<RuntimeApiCommand> todo, DesiredState desired, ActualState actual, OutriderOverrideTracker changes) {
         Set<ServerRef> users = desired.pools().stream()
                 .filter(pool -> pool.handWritten() && !pool.exclusive())
                 .flatMap(pool -> pool.servers().stream())
@@ -181,12 +181,14 @@ final class ForcedDownServers {
                 .toList();
     }
 
-    private static Optional<Command> ending(Command command, ServerState now) {
+    private static Optional<RuntimeApiCommand> ending(RuntimeApiCommand command, ServerState now) {
         return switch (command) {
-            case Command.HealthDown _ when !now.checkEnabled() -> Optional.of(new Command.HealthUp(now.ref()));
-            case Command.SetWeight set
-            when set.weight().value() == 0 -> Optional.of(new Command.SetFullWeight(now.ref(), true));
-            case Command.SetFullWeight set when !set.full() -> Optional.of(new Command.SetFullWeight(now.ref(), true));
+            case RuntimeApiCommand.HealthDown _
+            when !now.checkEnabled() -> Optional.of(new RuntimeApiCommand.HealthUp(now.ref()));
+            case RuntimeApiCommand.SetWeight set
+            when set.weight().value() == 0 -> Optional.of(new RuntimeApiCommand.SetFullWeight(now.ref(), true));
+            case RuntimeApiCommand.SetFullWeight set
+            when !set.full() -> Optional.of(new RuntimeApiCommand.SetFullWeight(now.ref(), true));
             default -> Optional.empty();
         };
     }
@@ -196,8 +198,8 @@ final class ForcedDownServers {
         tracking.add(server);
     }
 
-    boolean isFutile(Command command) {
-        return (command instanceof Command.HealthDown || command instanceof Command.HealthUp)
+    boolean isFutile(RuntimeApiCommand command) {
+        return (command instanceof RuntimeApiCommand.HealthDown || command instanceof RuntimeApiCommand.HealthUp)
                 && tracking.contains(command.server());
     }
 

@@ -3,12 +3,12 @@ package org.bolabaden.outrider.apply.haproxy.sync;
 import java.util.List;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState.Server;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.EnableAgent;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.EnableHealth;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.HealthDown;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.HealthUp;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.SetState;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.EnableAgent;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.EnableHealth;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.HealthDown;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.HealthUp;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.SetState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
@@ -27,7 +27,7 @@ import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
  */
 record HandWrittenBackendCommandPlanner(ServerChangeConstraints limits, boolean exclusive) {
     /** Adds the commands that bring a server in, or let HAProxy's own check bring it in. */
-    void ready(Server server, ServerState now, List<Command> in) {
+    void ready(Server server, ServerState now, List<RuntimeApiCommand> in) {
         if (now.admin() != Admin.READY) {
             if (limits.touched().mayMakeReady(now) || waitsForPromotion(now)) {
                 end(now, in);
@@ -65,7 +65,7 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints limits, boolean 
     }
 
     /** Resumes the checks that an earlier release paused when it marked the server down. */
-    private void resumeChecks(ServerState now, List<Command> commands) {
+    private void resumeChecks(ServerState now, List<RuntimeApiCommand> commands) {
         if (isHeld(now)) {
             // This hold has paused nothing, so the pause is the operator's.
             return;
@@ -78,7 +78,7 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints limits, boolean 
         }
     }
 
-    private void end(ServerState now, List<Command> in) {
+    private void end(ServerState now, List<RuntimeApiCommand> in) {
         if (now.admin() == Admin.MAINT
                 && !exclusive
                 && now.checkEnabled()
@@ -93,14 +93,14 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints limits, boolean 
      * Adds the commands that end a server's maintenance but leave it down until HAProxy's check passes. Setting it
      * ready directly would bring it up unchecked.
      */
-    static void comeIn(ServerRef server, List<Command> in) {
+    static void comeIn(ServerRef server, List<RuntimeApiCommand> in) {
         in.add(new SetState(server, Admin.DRAIN));
         in.add(new HealthDown(server));
         in.add(new SetState(server, Admin.READY));
     }
 
     /** Adds the commands that drain a hand-written server or hold it down. */
-    void out(Server server, ServerState now, List<Command> out) {
+    void out(Server server, ServerState now, List<RuntimeApiCommand> out) {
         if (server.is(Order.AWAIT_CHECK)) {
             return;
         }
@@ -140,7 +140,7 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints limits, boolean 
         return now.checkEnabled() && (server.followed() || !onlyConnects.test(now));
     }
 
-    private void hold(Server server, ServerState now, List<Command> out) {
+    private void hold(Server server, ServerState now, List<RuntimeApiCommand> out) {
         boolean leftToHaproxy = !exclusive && returnsByHaproxy(server, now, limits.onlyConnects());
         if (now.operational() != 0 || !(isHeld(now) || leftToHaproxy)) {
             out.add(new HealthDown(now.ref()));

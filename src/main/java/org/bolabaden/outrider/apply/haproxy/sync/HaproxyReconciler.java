@@ -19,9 +19,9 @@ import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.AddServer;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.HealthUp;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.AddServer;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.HealthUp;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
@@ -69,7 +69,7 @@ final class HaproxyReconciler {
     private List<String> steered = List.of();
     private long delivered;
     private boolean refused;
-    private volatile @Nullable ReconciliationSnapshot comparison;
+    private volatile @Nullable DesiredAndActualState comparison;
 
     HaproxyReconciler(
             RuntimeSocket socket,
@@ -105,7 +105,7 @@ final class HaproxyReconciler {
     }
 
     /** Returns the result of the last sync. Any thread may call it. */
-    Optional<ReconciliationSnapshot> comparison() {
+    Optional<DesiredAndActualState> comparison() {
         return Optional.ofNullable(comparison);
     }
 
@@ -220,7 +220,7 @@ final class HaproxyReconciler {
     Outcome observe(Plan plan, DryRunCommandReporter withheld) throws IOException {
         ActualState found = actual != null ? actual : refresh();
         DesiredState desired = desired(plan, found);
-        ReconciliationSnapshot compared = new ReconciliationSnapshot(
+        DesiredAndActualState compared = new DesiredAndActualState(
                 plan, binding(), desired, found, Set.of(), Map.of(), written, changed.weightedByOthers(desired, found));
         withheld.take(todo(plan, desired, found), compared);
         comparison = compared;
@@ -245,7 +245,7 @@ final class HaproxyReconciler {
         DesiredState desired = first;
         int sent = 0;
         for (int round = 0; ; round++) {
-            List<Command> todo = todo(plan, desired, state);
+            List<RuntimeApiCommand> todo = todo(plan, desired, state);
             if (round == 0) {
                 conflicts.observe(desired, state, plan, ticks.nanos());
                 report(drift.drifted(plan, desired, state, todo), desired, state);
@@ -278,7 +278,7 @@ final class HaproxyReconciler {
         }
     }
 
-    private void send(List<Command> todo, ActualState state) throws IOException {
+    private void send(List<RuntimeApiCommand> todo, ActualState state) throws IOException {
         removals.sending(todo, state, ticks.nanos());
         try {
             sender.send(todo, state);
@@ -289,14 +289,14 @@ final class HaproxyReconciler {
     }
 
     /** Leaves HAProxy the commands for Outrider's end, and collects what the status compares. */
-    private ReconciliationSnapshot settled(Plan plan, DesiredState desired, ActualState state) throws IOException {
-        List<Command> resets = changed.weightResets(state);
-        Set<Command> lasting = new HashSet<>(atOurEnd.leave(
+    private DesiredAndActualState settled(Plan plan, DesiredState desired, ActualState state) throws IOException {
+        List<RuntimeApiCommand> resets = changed.weightResets(state);
+        Set<RuntimeApiCommand> lasting = new HashSet<>(atOurEnd.leave(
                 Stream.concat(holds.handBack().stream(), resets.stream()).toList(), state));
         // Weights that outlast a kill keep no server out, and the next start undoes them.
         resets.forEach(lasting::remove);
         boolean handWritten = desired.pools().stream().anyMatch(DesiredState.Pool::handWritten);
-        return new ReconciliationSnapshot(
+        return new DesiredAndActualState(
                 plan,
                 binding(),
                 desired,
@@ -314,7 +314,7 @@ final class HaproxyReconciler {
         return desired;
     }
 
-    private List<Command> todo(Plan plan, DesiredState desired, ActualState state) {
+    private List<RuntimeApiCommand> todo(Plan plan, DesiredState desired, ActualState state) {
         long now = ticks.nanos();
         changed.inherit(desired, state);
         removed.wanted(desired, now);
@@ -326,14 +326,16 @@ final class HaproxyReconciler {
                 removed::isDrained,
                 holds::cannotHold,
                 removals.ended(desired, state, written, checks, now));
-        List<Command> difference = ServerDiff.difference(desired, state, limits);
-        List<Command> todo = new ArrayList<>(additions.completed(difference, plan, binding(), state, delivered));
-        UnmanagedServerRestorer.find(changed.handWritten(), plan, desired, binding())
+        List<RuntimeApiCommand> difference = ServerDiff.difference(desired, state, limits);
+        List<RuntimeApiCommand> todo =
+                new ArrayList<>(additions.completed(difference, plan, binding(), state, delivered));
+        NoLongerManagedServerRestorer.find(changed.handWritten(), plan, desired, binding())
                 .forEach((ref, change) -> state.server(ref)
-                        .ifPresent(server -> todo.addAll(UnmanagedServerRestorer.undo(change, server))));
+                        .ifPresent(server -> todo.addAll(NoLongerManagedServerRestorer.undo(change, server))));
         todo.removeIf(holds::isFutile);
         Set<ServerRef> returned = operatorReturns.recent(desired, state, changed, now);
-        todo.removeIf(command -> command instanceof Command.HealthDown && returned.contains(command.server()));
+        todo.removeIf(
+                command -> command instanceof RuntimeApiCommand.HealthDown && returned.contains(command.server()));
         Set<ServerRef> absent = new HashSet<>();
         todo.stream()
                 .filter(command -> command instanceof AddServer && rejected.holds(command))
@@ -343,21 +345,21 @@ final class HaproxyReconciler {
         return additions.sparing(absent, todo);
     }
 
-    private void report(List<Command> drifted, DesiredState desired, ActualState state) {
+    private void report(List<RuntimeApiCommand> drifted, DesiredState desired, ActualState state) {
         if (!drifted.isEmpty()) {
             listener.drift(drifted.size());
             warnings.drift(drifted, desired, state);
         }
     }
 
-    private void carriedOut(Command command) {
+    private void carriedOut(RuntimeApiCommand command) {
         changed.accepted(command);
         if (command instanceof HealthUp) {
             conflicts.overruled(command.server(), ticks.nanos());
         }
     }
 
-    private ActualState readBack(ActualState before, List<Command> sent) throws IOException {
+    private ActualState readBack(ActualState before, List<RuntimeApiCommand> sent) throws IOException {
         Set<String> changed = new LinkedHashSet<>();
         sent.forEach(command -> changed.add(command.server().backend()));
         return readAgain(before, changed);
@@ -417,7 +419,7 @@ final class HaproxyReconciler {
 
     /** Ends the holds, the weights and the pauses of checks that nothing would end once Outrider has stopped. */
     void handBack() throws IOException {
-        List<Command> todo = new ArrayList<>(holds.handBack());
+        List<RuntimeApiCommand> todo = new ArrayList<>(holds.handBack());
         todo.addAll(sender.resumptions());
         if (!todo.isEmpty()) {
             socket.send(todo);

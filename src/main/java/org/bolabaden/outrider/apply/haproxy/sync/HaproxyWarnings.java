@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
@@ -57,7 +57,7 @@ final class HaproxyWarnings {
         }
     }
 
-    void drift(List<Command> drifted, DesiredState desired, ActualState actual) {
+    void drift(List<RuntimeApiCommand> drifted, DesiredState desired, ActualState actual) {
         Map<ServerRef, DesiredState.Server> servers = desired.byRef();
         drifted.stream().limit(NAMED_DRIFTS).forEach(command -> {
             ServerRef server = command.server();
@@ -73,7 +73,7 @@ final class HaproxyWarnings {
     }
 
     /** Adds to the event the value that was found in HAProxy and the value that is planned. */
-    private static Event changed(Event event, Command command, Optional<ServerState> found) {
+    private static Event changed(Event event, RuntimeApiCommand command, Optional<ServerState> found) {
         String admin = found.map(now -> now.admin().word()).orElse("");
         String weight = "weight " + found.map(ServerState::weight).orElse(0);
         String address = found.flatMap(ServerState::address)
@@ -82,16 +82,18 @@ final class HaproxyWarnings {
                 + found.map(ServerState::port).orElse(0);
         List<String> edge =
                 switch (command) {
-                    case Command.SetState set -> List.of(admin, set.admin().word());
-                    case Command.SetWeight set -> List.of(weight, "weight " + set.weight());
-                    case Command.SetFullWeight set -> List.of(weight, set.full() ? "weight 100%" : "weight 0%");
-                    case Command.SetAddress set ->
+                    case RuntimeApiCommand.SetState set ->
+                        List.of(admin, set.admin().word());
+                    case RuntimeApiCommand.SetWeight set -> List.of(weight, "weight " + set.weight());
+                    case RuntimeApiCommand.SetFullWeight set ->
+                        List.of(weight, set.full() ? "weight 100%" : "weight 0%");
+                    case RuntimeApiCommand.SetAddress set ->
                         List.of(address, set.address().getHostAddress() + ":" + set.port());
-                    case Command.EnableHealth _ -> List.of("check off", "check on");
-                    case Command.DisableHealth _ -> List.of("check on", "check off");
-                    case Command.EnableAgent _ -> List.of("agent-check off", "agent-check on");
+                    case RuntimeApiCommand.EnableHealth _ -> List.of("check off", "check on");
+                    case RuntimeApiCommand.DisableHealth _ -> List.of("check on", "check off");
+                    case RuntimeApiCommand.EnableAgent _ -> List.of("agent-check off", "agent-check on");
 
-                    case Command.DeleteServer _ -> List.of("present", "absent");
+                    case RuntimeApiCommand.DeleteServer _ -> List.of("present", "absent");
                     default -> List.of("absent", "present");
                 };
         return event.change(found.isEmpty() ? "absent" : edge.getFirst(), edge.getLast());

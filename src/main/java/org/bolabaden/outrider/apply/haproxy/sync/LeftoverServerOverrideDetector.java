@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.desired.RecognizableWeightScaler;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
@@ -27,7 +27,7 @@ final class LeftoverServerOverrideDetector {
     private final Set<ServerRef> everLowered = new HashSet<>();
     private final Set<ServerRef> everHeld = new HashSet<>();
     private final Map<ServerRef, Integer> operators = new HashMap<>();
-    private final Set<Command> unanswered = new HashSet<>();
+    private final Set<RuntimeApiCommand> unanswered = new HashSet<>();
 
     LeftoverServerOverrideDetector(OutriderOverrideTracker changes) {
         this.changes = changes;
@@ -53,7 +53,7 @@ final class LeftoverServerOverrideDetector {
     }
 
     /** Notes commands of which it is unknown whether HAProxy has carried them out. */
-    void unanswered(List<Command> commands) {
+    void unanswered(List<RuntimeApiCommand> commands) {
         unanswered.addAll(commands);
     }
 
@@ -67,11 +67,11 @@ final class LeftoverServerOverrideDetector {
         unanswered.clear();
     }
 
-    private static boolean shows(ServerState now, Command command) {
+    private static boolean shows(ServerState now, RuntimeApiCommand command) {
         return switch (command) {
-            case Command.SetWeight set -> now.weight() == set.weight().value();
-            case Command.SetState set -> now.admin() == set.admin();
-            case Command.HealthDown _ -> now.operational() == 0;
+            case RuntimeApiCommand.SetWeight set -> now.weight() == set.weight().value();
+            case RuntimeApiCommand.SetState set -> now.admin() == set.admin();
+            case RuntimeApiCommand.HealthDown _ -> now.operational() == 0;
             default -> false;
         };
     }

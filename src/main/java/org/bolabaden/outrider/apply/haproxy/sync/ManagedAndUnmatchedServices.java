@@ -32,7 +32,7 @@ public record ManagedAndUnmatchedServices(Map<String, String> backends, List<Ser
      *
      * @param unrendered the sections whose services reach no proxy by a template
      */
-    public static ManagedAndUnmatchedServices of(ReconciliationSnapshot compared, Set<ServicesYamlSection> unrendered) {
+    public static ManagedAndUnmatchedServices of(DesiredAndActualState compared, Set<ServicesYamlSection> unrendered) {
         Set<ServiceName> handWritten = compared.handWritten()
                 .map(pool -> pool.servers().getFirst().backend().service())
                 .collect(Collectors.toSet());

@@ -11,12 +11,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
+import org.bolabaden.outrider.apply.haproxy.desired.HandWrittenBackendWeightPolicy;
 import org.bolabaden.outrider.apply.haproxy.desired.RecognizableWeightScaler;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
-import org.bolabaden.outrider.apply.haproxy.desired.UserBackendWeightPolicy;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
@@ -85,17 +85,18 @@ final class OutriderOverrideTracker {
     }
 
     /** Records a command that HAProxy has carried out. */
-    void accepted(Command command) {
+    void accepted(RuntimeApiCommand command) {
         change(command.server(), before -> switch (command) {
-            case Command.SetState set -> before.withAdmin(set.admin());
+            case RuntimeApiCommand.SetState set -> before.withAdmin(set.admin());
             // An added server is in maintenance until we make it ready.
-            case Command.AddServer _ -> before.withAdmin(Admin.MAINT);
-            case Command.SetWeight set ->
+            case RuntimeApiCommand.AddServer _ -> before.withAdmin(Admin.MAINT);
+            case RuntimeApiCommand.SetWeight set ->
                 before.withWeight(Optional.of(set.weight().value()));
-            case Command.SetFullWeight set -> before.withWeight(set.full() ? Optional.empty() : Optional.of(0));
-            case Command.HealthDown _ -> before.withDown(true);
-            case Command.HealthUp _ -> before.withDown(false);
-            case Command.DeleteServer _ -> OutriderServerOverride.NONE;
+            case RuntimeApiCommand.SetFullWeight set ->
+                before.withWeight(set.full() ? Optional.empty() : Optional.of(0));
+            case RuntimeApiCommand.HealthDown _ -> before.withDown(true);
+            case RuntimeApiCommand.HealthUp _ -> before.withDown(false);
+            case RuntimeApiCommand.DeleteServer _ -> OutriderServerOverride.NONE;
             default -> before;
         });
     }
@@ -215,7 +216,7 @@ final class OutriderOverrideTracker {
                         pool.servers().stream().map(DesiredState.Server::ref), pool.unlisted().keySet().stream()))
                 .flatMap(ref -> actual.server(ref).stream())
                 .filter(now -> hasForeignWeight(now)
-                        && UserBackendWeightPolicy.fixesTheScale(now)
+                        && HandWrittenBackendWeightPolicy.fixesTheScale(now)
                         && !actual.backup(now.ref()))
                 .map(now -> now.ref().backend())
                 .collect(Collectors.toSet());
@@ -233,14 +234,14 @@ final class OutriderOverrideTracker {
     }
 
     /** Returns the commands that undo our weights in the user's own file, backend by backend. */
-    List<Command> weightResets(ActualState actual) {
+    List<RuntimeApiCommand> weightResets(ActualState actual) {
         return handWritten().keySet().stream()
                 .filter(ref -> !isRendered(ref))
                 .flatMap(ref -> actual.server(ref).stream())
                 .filter(now -> now.weight() > 0 && hasOurWeight(now))
                 .map(ServerState::ref)
                 .sorted(Comparator.comparing(ServerRef::toString))
-                .<Command>map(ref -> new Command.SetFullWeight(ref, true))
+                .<RuntimeApiCommand>map(ref -> new RuntimeApiCommand.SetFullWeight(ref, true))
                 .toList();
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
@@ -24,45 +24,45 @@ public final class RejectedCommands {
     private static final List<String> OF_A_RELOAD = List.of("Proxy is disabled", "Already exists a server");
 
     private final EventSink events;
-    private final Set<Command> excused = new HashSet<>();
-    private final Set<Command> reported = new HashSet<>();
-    private final Map<Command, String> pending = new HashMap<>();
+    private final Set<RuntimeApiCommand> excused = new HashSet<>();
+    private final Set<RuntimeApiCommand> reported = new HashSet<>();
+    private final Map<RuntimeApiCommand, String> pending = new HashMap<>();
 
     public RejectedCommands(EventSink events) {
         this.events = events;
     }
 
     /** Returns true if HAProxy refused the command since the last full pass. */
-    boolean holds(Command command) {
+    boolean holds(RuntimeApiCommand command) {
         return pending.containsKey(command);
     }
 
     /** Returns true if HAProxy refused the command at some time and has not accepted it since. */
-    boolean known(Command command) {
+    boolean known(RuntimeApiCommand command) {
         return reported.contains(command);
     }
 
-    public void refused(Command command, String text) {
+    public void refused(RuntimeApiCommand command, String text) {
         pending.put(command, text);
         if (OF_A_RELOAD.stream().anyMatch(text::contains) && excused.add(command)) {
             return;
         }
         if (reported.add(command) && !text.contains(STILL_CONNECTED)) {
-            boolean added = command instanceof Command.AddServer;
+            boolean added = command instanceof RuntimeApiCommand.AddServer;
             Event event = Event.warn(added ? "server_not_added" : "haproxy_command_failed")
                     .reason("'" + command.line() + "': " + text + remedy(command));
             events.emit(command.server().in(event, Optional.empty()));
         }
     }
 
-    private static String remedy(Command command) {
-        return command instanceof Command.AddServer add
+    private static String remedy(RuntimeApiCommand command) {
+        return command instanceof RuntimeApiCommand.AddServer add
                 ? "; write '" + add.configured() + "' into backend "
                         + add.server().backend() + " in haproxy.cfg, and reload HAProxy"
                 : "";
     }
 
-    void accepted(Command command) {
+    void accepted(RuntimeApiCommand command) {
         pending.remove(command);
         reported.remove(command);
         excused.remove(command);

@@ -10,18 +10,18 @@ import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.AddServer;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.CountSessions;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.DeleteServer;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.DisableHealth;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.EnableHealth;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.HealthUp;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.SetAddress;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.SetFullWeight;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.SetState;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.SetWeight;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.ShutSessions;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.AddServer;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.CountSessions;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.DeleteServer;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.DisableHealth;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.EnableHealth;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.HealthUp;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.SetAddress;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.SetFullWeight;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.SetState;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.SetWeight;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.ShutSessions;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerOptions;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
@@ -41,16 +41,17 @@ final class ServerDiff {
     private final ActualState actual;
     private final ServerChangeConstraints limits;
 
-    private final List<Command> add = new ArrayList<>();
-    private final List<Command> change = new ArrayList<>();
-    private final List<Command> delete = new ArrayList<>();
+    private final List<RuntimeApiCommand> add = new ArrayList<>();
+    private final List<RuntimeApiCommand> change = new ArrayList<>();
+    private final List<RuntimeApiCommand> delete = new ArrayList<>();
 
     private ServerDiff(ActualState actual, ServerChangeConstraints limits) {
         this.actual = actual;
         this.limits = limits;
     }
 
-    static List<Command> difference(DesiredState desired, ActualState actual, ServerChangeConstraints limits) {
+    static List<RuntimeApiCommand> difference(
+            DesiredState desired, ActualState actual, ServerChangeConstraints limits) {
         ServerDiff diff = new ServerDiff(actual, limits);
         desired.pools().stream().filter(DesiredState.Pool::exclusive).forEach(diff::exclusive);
         desired.pools().stream().filter(pool -> !pool.exclusive()).forEach(diff::pool);
@@ -67,7 +68,11 @@ final class ServerDiff {
      * @param out the commands that take servers out
      * @param last the commands that can wait
      */
-    private record Turns(List<Command> prepare, List<Command> in, List<Command> out, List<Command> last) {}
+    private record Turns(
+            List<RuntimeApiCommand> prepare,
+            List<RuntimeApiCommand> in,
+            List<RuntimeApiCommand> out,
+            List<RuntimeApiCommand> last) {}
 
     private void pool(DesiredState.Pool pool) {
         Turns phases = new Turns(change, change, new ArrayList<>(), change);
@@ -80,7 +85,7 @@ final class ServerDiff {
         servers(pool, phases);
         Set<ServerRef> offered = SinglePrimaryBackends.offered(pool.servers());
         List<ServerRef> leaving = phases.out.stream()
-                .map(Command::server)
+                .map(RuntimeApiCommand::server)
                 .filter(ref -> !offered.contains(ref))
                 .distinct()
                 .toList();
@@ -237,7 +242,7 @@ final class ServerDiff {
         }
     }
 
-    private Optional<Command> weight(Weight wanted, ServerState now) {
+    private Optional<RuntimeApiCommand> weight(Weight wanted, ServerState now) {
         if (limits.fixedWeights().contains(now.ref().backend())) {
             boolean full = wanted.value() > 0;
             return now.weight() == (full ? now.initialWeight() : 0)
@@ -247,7 +252,7 @@ final class ServerDiff {
         return now.weight() == wanted.value() ? Optional.empty() : Optional.of(new SetWeight(now.ref(), wanted));
     }
 
-    private void remove(ServerState now, List<Command> out, DesiredState.Pool pool) {
+    private void remove(ServerState now, List<RuntimeApiCommand> out, DesiredState.Pool pool) {
         if (now.admin() == Admin.MAINT) {
             delete.add(new DeleteServer(now.ref()));
         } else if (pool.exclusive() || limits.drained().test(now.ref())) {
@@ -261,7 +266,7 @@ final class ServerDiff {
         }
     }
 
-    private static void drain(ServerState now, List<Command> out, DesiredState.Pool pool) {
+    private static void drain(ServerState now, List<RuntimeApiCommand> out, DesiredState.Pool pool) {
         if (now.admin() != Admin.DRAIN) {
             out.add(new SetState(now.ref(), Admin.DRAIN));
         }

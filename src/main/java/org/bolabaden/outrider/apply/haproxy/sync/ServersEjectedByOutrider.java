@@ -11,8 +11,8 @@ import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.health.followed.HaproxyCheckTiming;
@@ -54,9 +54,9 @@ final class ServersEjectedByOutrider {
     }
 
     /** Notes the servers that these commands take out. */
-    void sending(List<Command> commands, ActualState actual, long now) {
+    void sending(List<RuntimeApiCommand> commands, ActualState actual, long now) {
         commands.stream()
-                .filter(command -> command instanceof Command.HealthDown)
+                .filter(command -> command instanceof RuntimeApiCommand.HealthDown)
                 .flatMap(command -> actual.server(command.server()).stream())
                 .filter(server -> server.operational() != 0)
                 .forEach(server -> outages.putIfAbsent(

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.PersistentConnection;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.SocketFileDiagnostics;
 import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
@@ -41,7 +41,7 @@ final class UndoOnExitCommands implements AutoCloseable {
     // One connection waits, one carries Outrider's other commands, and one is the operator's.
     private static final int MIN_FREE_SLOTS = 3;
 
-    private record Armed(PersistentConnection connection, String session, List<Command> commands, long at) {}
+    private record Armed(PersistentConnection connection, String session, List<RuntimeApiCommand> commands, long at) {}
 
     private final RuntimeSocket socket;
     private final ClockAndSleeper ticks;
@@ -56,10 +56,10 @@ final class UndoOnExitCommands implements AutoCloseable {
     }
 
     /** Leaves these commands with HAProxy in place of the earlier ones, and returns those that it cannot take. */
-    List<Command> leave(List<Command> commands, ActualState actual) throws IOException {
+    List<RuntimeApiCommand> leave(List<RuntimeApiCommand> commands, ActualState actual) throws IOException {
         long now = ticks.nanos();
         heardAt = now;
-        List<Command> fitting =
+        List<RuntimeApiCommand> fitting =
                 commands.isEmpty() ? commands : RuntimeSocket.pack(commands).getFirst();
         Armed last = armed;
         if (last != null
@@ -78,9 +78,9 @@ final class UndoOnExitCommands implements AutoCloseable {
     }
 
     /** Leaves these commands too. That comes before the changes which they undo, since a kill may follow those at once. */
-    void add(List<Command> more, ActualState actual) throws IOException {
+    void add(List<RuntimeApiCommand> more, ActualState actual) throws IOException {
         if (!more.isEmpty()) {
-            Set<Command> all = new LinkedHashSet<>(armed == null ? List.of() : armed.commands());
+            Set<RuntimeApiCommand> all = new LinkedHashSet<>(armed == null ? List.of() : armed.commands());
             all.addAll(more);
             leave(List.copyOf(all), actual);
         }
@@ -103,12 +103,12 @@ final class UndoOnExitCommands implements AutoCloseable {
     }
 
     /** The commands go last, so that a connection which fails before runs none of them. */
-    private void arm(Path file, List<Command> commands, long now) throws IOException {
+    private void arm(Path file, List<RuntimeApiCommand> commands, long now) throws IOException {
         PersistentConnection connection = new PersistentConnection();
         try {
             String session = ownSession(connection.begin(file, "set timeout cli " + WAIT + ";show sess"));
-            connection.send(
-                    "wait " + WAIT + ";" + commands.stream().map(Command::line).collect(Collectors.joining(";")));
+            connection.send("wait " + WAIT + ";"
+                    + commands.stream().map(RuntimeApiCommand::line).collect(Collectors.joining(";")));
             armed = new Armed(connection, session, commands, now);
         } catch (IOException failed) {
             // Steering goes on. Until the next attempt, the status names the servers that would stay out.

@@ -5,11 +5,11 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.desired.BackendServerLines;
-import org.bolabaden.outrider.apply.haproxy.desired.UserBackendWeightPolicy;
+import org.bolabaden.outrider.apply.haproxy.desired.HandWrittenBackendWeightPolicy;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
-import org.bolabaden.outrider.apply.haproxy.sync.ReconciliationSnapshot;
+import org.bolabaden.outrider.apply.haproxy.sync.DesiredAndActualState;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -19,7 +19,7 @@ import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 public final class BalancingConfigReader {
     private BalancingConfigReader() {}
 
-    public static PoolBalancingConfig of(Service service, ReconciliationSnapshot read) {
+    public static PoolBalancingConfig of(Service service, DesiredAndActualState read) {
         String name = read.mapping().backends().getOrDefault(service.name(), "");
         ProxyStats row = read.actual().backendStats().get(name);
         if (row == null) {
@@ -41,7 +41,7 @@ public final class BalancingConfigReader {
         // Different weights in the registry replace the file's.
         boolean byRegistry =
                 service.backends().stream().map(Backend::weight).distinct().count() > 1;
-        boolean fixed = !UserBackendWeightPolicy.spreads(row.algorithm())
+        boolean fixed = !HandWrittenBackendWeightPolicy.spreads(row.algorithm())
                 || read.weightedByOthers().contains(name);
         return new PoolBalancingConfig(fixed, byRegistry ? Map.of() : weights, dedicated);
     }

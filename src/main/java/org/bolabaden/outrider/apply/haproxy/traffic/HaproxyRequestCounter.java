@@ -13,10 +13,10 @@ import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.TrafficTotals;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
-import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyStats;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.support.observe.ProxyCounterTotals;
+import org.bolabaden.outrider.support.observe.ProxyCounterAccumulator;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -33,11 +33,11 @@ public final class HaproxyRequestCounter {
     private static final long SECOND = 1_000_000_000;
 
     private final RuntimeSocket socket;
-    private final HaproxyPlanApplier applier;
+    private final HaproxyReconcileLoop applier;
     private final long started = System.nanoTime();
 
     // The fields from here on are guarded by this object's lock.
-    private final ProxyCounterTotals<String> growth = new ProxyCounterTotals<>();
+    private final ProxyCounterAccumulator<String> growth = new ProxyCounterAccumulator<>();
     private Optional<WorkerInfo> worker = Optional.empty();
     private long lastReadAt = started;
     private Deadline nextReading = Deadline.now();
@@ -51,7 +51,7 @@ public final class HaproxyRequestCounter {
      */
     public record OfService(RequestCounts grown, boolean http, long sessions) {}
 
-    public HaproxyRequestCounter(RuntimeSocket socket, HaproxyPlanApplier applier) {
+    public HaproxyRequestCounter(RuntimeSocket socket, HaproxyReconcileLoop applier) {
         this.socket = socket;
         this.applier = applier;
     }

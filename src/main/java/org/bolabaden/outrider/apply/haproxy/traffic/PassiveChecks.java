@@ -11,7 +11,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.apply.haproxy.sync.CombinedStateAndStatsPoll;
 import org.bolabaden.outrider.apply.haproxy.sync.DryRunChanges;
 import org.bolabaden.outrider.apply.haproxy.sync.DryRunCommandReporter;
-import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.observe.Event;
@@ -28,7 +28,7 @@ import org.bolabaden.outrider.support.observe.TimerCoalescer;
  * as the quicker of the last two readings took, and at least 100 ms. Once no counter has moved for ten readings, it is
  * at least half a second.
  *
- * <p>Each reading also tells which worker answers, which spares the {@link HaproxyPlanApplier} its own question. The reading that is nearest
+ * <p>Each reading also tells which worker answers, which spares the {@link HaproxyReconcileLoop} its own question. The reading that is nearest
  * to the applier's periodic pass is a {@link CombinedStateAndStatsPoll}.
  */
 public final class PassiveChecks implements Stage {
@@ -41,11 +41,11 @@ public final class PassiveChecks implements Stage {
     private static final Duration LONGEST_TURN = Duration.ofMinutes(1);
     private static final Duration LAST_READING = Duration.ofSeconds(2);
 
-    private final CounterReader reader;
-    private final HaproxyPlanApplier applier;
+    private final ServerCountersReader reader;
+    private final HaproxyReconcileLoop applier;
     private final TrafficCountersListener listener;
     private final BackendResponseCounter responses;
-    private final ExtraHealthCheckRateLimiter limit = new ExtraHealthCheckRateLimiter();
+    private final TriggeredHealthCheckRateLimiter limit = new TriggeredHealthCheckRateLimiter();
     private final DryRunObserver observer = new DryRunObserver();
     private final PeriodicWorker worker;
     private Map<String, ServerCounters> before = Map.of();
@@ -59,8 +59,8 @@ public final class PassiveChecks implements Stage {
      * @param applier knows whether HAProxy answers, and which backend each server stands for
      */
     public PassiveChecks(
-            RuntimeSocket socket, HaproxyPlanApplier applier, TrafficCountersListener listener, EventSink events) {
-        this.reader = new CounterReader(socket);
+            RuntimeSocket socket, HaproxyReconcileLoop applier, TrafficCountersListener listener, EventSink events) {
+        this.reader = new ServerCountersReader(socket);
         this.applier = applier;
         this.listener = listener;
         this.responses = new BackendResponseCounter(listener);

@@ -29,7 +29,7 @@ public interface RenderedConfigCheck {
      * Adds to the template's model what depends on this machine or on the previous file, such as IPv6 support and the
      * user's own sections.
      */
-    default TemplateModel complete(TemplateModel model, PreviousOutput earlier) {
+    default TemplateModel complete(TemplateModel model, PreviousRenderedFile earlier) {
         return model;
     }
 

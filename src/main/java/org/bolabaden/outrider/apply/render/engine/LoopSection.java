@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 record LoopSection(
         RenderLimitTracker budget,
-        Optional<ServiceFragmentCache> kept,
+        Optional<PerServiceRenderedTextCache> kept,
         String alias,
         Expression iterable,
         @Nullable SectionBlock otherwise,
@@ -42,7 +42,8 @@ record LoopSection(
         implements SectionHelper {
 
     /** Creates the loop from the parameters that Qute has parsed. */
-    static LoopSection of(RenderLimitTracker budget, Optional<ServiceFragmentCache> kept, SectionInitContext context) {
+    static LoopSection of(
+            RenderLimitTracker budget, Optional<PerServiceRenderedTextCache> kept, SectionInitContext context) {
         return new LoopSection(
                 budget,
                 kept,

@@ -25,12 +25,12 @@ final class ParsedTemplate {
     private final String input;
     private final String source;
     private final IncludedTemplateFiles files;
-    private final UnresolvedNameTracker misses = new UnresolvedNameTracker();
+    private final UndefinedTemplateVariableTracker misses = new UndefinedTemplateVariableTracker();
     private final RenderLimitTracker budget;
     private final Engine engine;
     private @Nullable Template template;
 
-    ParsedTemplate(String input, String source, RenderLimits limits, Optional<ServiceFragmentCache> kept) {
+    ParsedTemplate(String input, String source, RenderLimits limits, Optional<PerServiceRenderedTextCache> kept) {
         this.input = input;
         this.source = source;
         this.files = new IncludedTemplateFiles(input);
@@ -60,12 +60,12 @@ final class ParsedTemplate {
         return files.looked();
     }
 
-    private Engine engine(RenderLimits limits, Optional<ServiceFragmentCache> kept) {
+    private Engine engine(RenderLimits limits, Optional<PerServiceRenderedTextCache> kept) {
         EngineBuilder builder = Engine.builder().addDefaults();
-        builder.addSectionHelper(new LimitEnforcingSectionFactory(
+        builder.addSectionHelper(new RenderLimitQuteSectionFactory(
                 new LoopSectionHelper.Factory(), context -> LoopSection.of(budget, kept, context)));
-        builder.addSectionHelper(LimitEnforcingSectionFactory.nested(new IncludeSyntax(files), budget));
-        builder.addSectionHelper(LimitEnforcingSectionFactory.nested(new EvalSectionHelper.Factory(), budget));
+        builder.addSectionHelper(RenderLimitQuteSectionFactory.nested(new IncludeSyntax(files), budget));
+        builder.addSectionHelper(RenderLimitQuteSectionFactory.nested(new EvalSectionHelper.Factory(), budget));
         builder.addLocator(files);
         builder.addValueResolver(new TemplateVariableLookup());
         ValueResolver methods = new ReflectionValueResolver();

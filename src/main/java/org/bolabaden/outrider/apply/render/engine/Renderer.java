@@ -61,7 +61,7 @@ public final class Renderer {
     }
 
     /** Renders a template. A built-in one reuses the texts of unchanged services from its last rendering. */
-    public String render(String input, TemplateModel model, ServiceFragmentCache kept) throws TemplateException {
+    public String render(String input, TemplateModel model, PerServiceRenderedTextCache kept) throws TemplateException {
         if (!input.startsWith(NodeSettings.Template.BUILTIN)) {
             return render(input, model);
         }

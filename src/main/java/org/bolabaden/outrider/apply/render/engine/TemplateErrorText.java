@@ -11,7 +11,8 @@ import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
  *
  * @param said hides the template's secrets, since Qute repeats parts of the template
  */
-record TemplateErrorText(IncludedTemplateFiles files, UnresolvedNameTracker misses, ProgramOutputRedactor said) {
+record TemplateErrorText(
+        IncludedTemplateFiles files, UndefinedTemplateVariableTracker misses, ProgramOutputRedactor said) {
     private static final int LONGEST = 600;
     private static final Pattern QUTES_PLACE =
             Pattern.compile("^(?:Rendering|Parser) error(?: in template \\[[^]]*])?(?: line \\d+)?: ?");

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
  * @param except the matcher for the hosts that it leaves out; empty if there are none
  */
 record CatchAllHostFilter(boolean any, String except) {
-    static CatchAllHostFilter of(NodeSettings.Traefik settings, TraefikRouterPlan routers, Plan plan) {
+    static CatchAllHostFilter of(NodeSettings.Traefik settings, RouterCoexistenceRules routers, Plan plan) {
         Optional<EntryPointTls> secure = settings.httpsEntryPoint()
                 .or(settings::httpEntryPoint)
                 .or(() -> plan.forwarding().here().of(EntryPointScheme.HTTPS))

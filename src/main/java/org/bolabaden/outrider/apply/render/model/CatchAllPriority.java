@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.apply.render.model;
 
 import java.util.stream.IntStream;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.plan.Plan;
 
 /** Finds the priority of Outrider's routers for hosts that no other router takes. It is 1, unless another router is as low. Pure. */
@@ -10,15 +10,15 @@ final class CatchAllPriority {
     private static final int USUAL = 1;
     // A priority below that of every router from labels, which are clamped at half of this value. A 32-bit Traefik
     // still accepts it.
-    private static final int BELOW_LABELS = -TraefikRouterPlan.ABOVE_LABELS;
+    private static final int BELOW_LABELS = -RouterCoexistenceRules.ABOVE_LABELS;
 
     private CatchAllPriority() {}
 
-    static int of(TraefikRouterPlan routers, Plan plan) {
+    static int of(RouterCoexistenceRules routers, Plan plan) {
         IntStream passing = plan.services().values().stream()
                 .flatMap(service -> service.service().route().stream())
                 .flatMap(route -> route.variants().stream())
-                .mapToInt(RouteForwardingPlan::priority);
+                .mapToInt(ForwardingRouterSettings::priority);
         IntStream refusing = plan.forwarding().closed().stream().mapToInt(NodeForwardingConfig.Closed::priority);
         int lowest = IntStream.concat(passing, refusing).reduce(routers.lowestOfUser(), Math::min);
         return lowest > USUAL ? USUAL : BELOW_LABELS;

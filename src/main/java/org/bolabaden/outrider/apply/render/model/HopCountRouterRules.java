@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
 import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.TrustedNodeToNodeRequestSecrets;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
@@ -39,7 +39,7 @@ public record HopCountRouterRules(
         List<String> except,
         List<String> hosts,
         ClientIpRequirements terms,
-        Optional<RouteForwardingPlan.Guard> guard,
+        Optional<ForwardingRouterSettings.Guard> guard,
         List<String> peers,
         TrustedNodeToNodeRequestSecrets marks,
         Optional<NodeToNodeRequestSecret> inTurn) {

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
@@ -75,7 +75,7 @@ public final class HostMatcherSyntaxSelector {
      */
     OfRoute ofRoute(
             HostNameOrWildcard host,
-            RouteForwardingPlan variant,
+            ForwardingRouterSettings variant,
             PeerForwardingEntryPoint entryPoint,
             boolean onlyHere,
             Optional<String> resolver) {
@@ -87,7 +87,7 @@ public final class HostMatcherSyntaxSelector {
     /** A resolver is told the pattern's wildcard, or it would order the placeholder. */
     private OfRoute ofPattern(
             HostNameOrWildcard pattern,
-            RouteForwardingPlan variant,
+            ForwardingRouterSettings variant,
             PeerForwardingEntryPoint entryPoint,
             Optional<String> resolver) {
         boolean own = entryPoint.tls() || variant.tlsOptions().isPresent();
@@ -106,7 +106,7 @@ public final class HostMatcherSyntaxSelector {
 
     private OfRoute ofName(
             String host,
-            RouteForwardingPlan variant,
+            ForwardingRouterSettings variant,
             PeerForwardingEntryPoint entryPoint,
             boolean onlyHere,
             Optional<String> resolver) {

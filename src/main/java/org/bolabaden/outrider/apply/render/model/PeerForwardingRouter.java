@@ -2,8 +2,8 @@ package org.bolabaden.outrider.apply.render.model;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 
 /**
  * How this node's Traefik passes on the requests of a discovered route, at one entry point. There are three routers for
@@ -131,7 +131,7 @@ public record PeerForwardingRouter(
      * node's address for the visitor's; 0 if there is no such router.
      */
     public int guard() {
-        return rules.guard().map(RouteForwardingPlan.Guard::priority).orElse(0);
+        return rules.guard().map(ForwardingRouterSettings.Guard::priority).orElse(0);
     }
 
     /**

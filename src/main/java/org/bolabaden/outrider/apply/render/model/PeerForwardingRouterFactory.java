@@ -13,13 +13,13 @@ import java.util.stream.Gatherers;
 import org.bolabaden.outrider.config.registry.ElectedActiveReplica;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.gone.MissingServices;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
@@ -35,9 +35,9 @@ final class PeerForwardingRouterFactory {
     private final NodeSettings.Traefik settings;
     private final Set<String> takenNames;
     private final HostMatcherSyntaxSelector forms;
-    private final GoneServices gone;
+    private final MissingServices gone;
 
-    private PeerForwardingRouterFactory(Plan plan, NodeSettings.Traefik settings, TraefikRouterPlan beside) {
+    private PeerForwardingRouterFactory(Plan plan, NodeSettings.Traefik settings, RouterCoexistenceRules beside) {
         this.forwarding = plan.forwarding();
         this.gone = PlannedRouting.of(plan).gone();
         this.settings = settings;
@@ -55,7 +55,7 @@ final class PeerForwardingRouterFactory {
      *
      * @param beside what the user's routers mean for these
      */
-    static List<PeerForwardingRouter> of(Plan plan, NodeSettings.Traefik settings, TraefikRouterPlan beside) {
+    static List<PeerForwardingRouter> of(Plan plan, NodeSettings.Traefik settings, RouterCoexistenceRules beside) {
         PeerForwardingRouterFactory maker = new PeerForwardingRouterFactory(plan, settings, beside);
         List<ServicePlan> discovered = plan.services().values().stream()
                 .filter(service -> service.service().route().isPresent())
@@ -87,7 +87,7 @@ final class PeerForwardingRouterFactory {
      * Returns true if a route may share its routers with others: it takes a whole host and lets in every visitor. A
      * drained route keeps its own router, since Outrider looks that up by name to confirm the drain.
      */
-    private static boolean isOrdinary(ServicePlan plan, DiscoveredRoute route, RouteForwardingPlan variant) {
+    private static boolean isOrdinary(ServicePlan plan, DiscoveredRoute route, ForwardingRouterSettings variant) {
         return route.rule().equals("Host(`" + route.host() + "`)")
                 && !variant.terms().matter()
                 && variant.guard().isEmpty()
@@ -97,7 +97,7 @@ final class PeerForwardingRouterFactory {
                 && !plan.options().countedApart()
                 && !plan.options().shared()
                 && !(plan.service().hasLocal() && isPassedOver(plan))
-                && (variant.hopKind() != RouteForwardingPlan.HopKind.HEADERS
+                && (variant.hopKind() != ForwardingRouterSettings.HopKind.HEADERS
                         || hasProvenCertificates(others(plan, variant)));
     }
 
@@ -125,7 +125,7 @@ final class PeerForwardingRouterFactory {
      * Returns the name of the route's Traefik service for one scheme (HTTP or HTTPS), which its router for visitors has
      * too.
      */
-    static String name(Service service, DiscoveredRoute route, RouteForwardingPlan variant) {
+    static String name(Service service, DiscoveredRoute route, ForwardingRouterSettings variant) {
         return service.name().value() + (variant.equals(route.variants().getFirst()) ? "" : ":http");
     }
 
@@ -134,15 +134,18 @@ final class PeerForwardingRouterFactory {
     }
 
     private Optional<PeerForwardingRouter> router(
-            ServicePlan plan, DiscoveredRoute route, RouteForwardingPlan variant) {
+            ServicePlan plan, DiscoveredRoute route, ForwardingRouterSettings variant) {
         return PeerForwardingEntryPoint.of(variant.scheme(), route.here(), settings)
                 .map(entryPoint -> router(plan, route, variant, entryPoint));
     }
 
     private PeerForwardingRouter router(
-            ServicePlan plan, DiscoveredRoute route, RouteForwardingPlan variant, PeerForwardingEntryPoint entryPoint) {
+            ServicePlan plan,
+            DiscoveredRoute route,
+            ForwardingRouterSettings variant,
+            PeerForwardingEntryPoint entryPoint) {
         List<ServerPlan> others = others(plan, variant);
-        Optional<NodeForwardingConfig.Listener> listener = variant.hopKind() == RouteForwardingPlan.HopKind.HEADERS
+        Optional<NodeForwardingConfig.Listener> listener = variant.hopKind() == ForwardingRouterSettings.HopKind.HEADERS
                         || hasLostAllCopies(plan)
                         || (isOutOfTurn(plan) && others.isEmpty())
                 ? Optional.empty()
@@ -200,7 +203,7 @@ final class PeerForwardingRouterFactory {
             NodeForwardingConfig.Listener listener,
             ServicePlan plan,
             DiscoveredRoute route,
-            RouteForwardingPlan variant,
+            ForwardingRouterSettings variant,
             boolean dead) {
         Service service = plan.service();
         String pool = service.name().value().equals(route.host().text())
@@ -259,7 +262,7 @@ final class PeerForwardingRouterFactory {
                 .orElse("");
     }
 
-    private static List<ServerPlan> others(ServicePlan plan, RouteForwardingPlan variant) {
+    private static List<ServerPlan> others(ServicePlan plan, ForwardingRouterSettings variant) {
         return plan.servers().stream()
                 .filter(server -> variant.edges().containsKey(server.backend().node()))
                 .filter(server -> !server.is(Order.BLOCK))
@@ -300,7 +303,7 @@ final class PeerForwardingRouterFactory {
      * container. Of copies that take turns, that is the next one that stands by.
      */
     private static List<PeerForwardingRouter.Place> places(
-            List<ServerPlan> others, DiscoveredRoute route, RouteForwardingPlan variant, boolean apart) {
+            List<ServerPlan> others, DiscoveredRoute route, ForwardingRouterSettings variant, boolean apart) {
         List<ServerPlan> up =
                 others.stream().filter(PeerForwardingRouterFactory::isUp).toList();
         List<ServerPlan> asked = up.isEmpty()

@@ -7,10 +7,10 @@ import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.NodeForwardingWeight;
@@ -32,7 +32,7 @@ final class PeerHopModelFactory {
 
     private PeerHopModelFactory() {}
 
-    static HopModel of(Plan plan, NodeSettings.Traefik settings, TraefikRouterPlan routers) {
+    static HopModel of(Plan plan, NodeSettings.Traefik settings, RouterCoexistenceRules routers) {
         NodeForwardingConfig forwarding = plan.forwarding();
         Optional<NodeForwardingConfig.Listener> listener = forwarding.listener();
         List<NodeForwardingConfig.Target> targets =
@@ -87,7 +87,7 @@ final class PeerHopModelFactory {
     private static Stream<HopModel.Backend> webSockets(Service service, NodeForwardingConfig.Listener listener) {
         return service.route().stream()
                 .flatMap(route -> route.variants().stream())
-                .map(RouteForwardingPlan::scheme)
+                .map(ForwardingRouterSettings::scheme)
                 .map(scheme -> new HopModel.Backend(
                         NodeForwardingBackendNames.ofWebSockets(service.name(), scheme),
                         scheme == EntryPointScheme.HTTPS,
@@ -125,14 +125,14 @@ final class PeerHopModelFactory {
     private static Stream<HopModel.Backend> pools(ServicePlan plan, List<NodeForwardingConfig.Target> targets) {
         return plan.service().route().stream()
                 .flatMap(route -> route.variants().stream()
-                        .filter(variant -> variant.hopKind() == RouteForwardingPlan.HopKind.PROXY_POOL)
+                        .filter(variant -> variant.hopKind() == ForwardingRouterSettings.HopKind.PROXY_POOL)
                         .map(variant -> pool(plan, route, variant, targets)));
     }
 
     private static HopModel.Backend pool(
             ServicePlan plan,
             DiscoveredRoute route,
-            RouteForwardingPlan variant,
+            ForwardingRouterSettings variant,
             List<NodeForwardingConfig.Target> targets) {
         Service service = plan.service();
         long checkMillis =
@@ -201,7 +201,7 @@ final class PeerHopModelFactory {
                 1);
     }
 
-    static String cookieName(Service service, DiscoveredRoute route, RouteForwardingPlan variant) {
+    static String cookieName(Service service, DiscoveredRoute route, ForwardingRouterSettings variant) {
         return PeerForwardingRouter.cookieOf(PeerForwardingRouterFactory.name(service, route, variant));
     }
 
@@ -212,7 +212,7 @@ final class PeerHopModelFactory {
     }
 
     private static List<HopModel.Refusal> refusals(
-            Plan plan, NodeSettings.Traefik settings, TraefikRouterPlan routers) {
+            Plan plan, NodeSettings.Traefik settings, RouterCoexistenceRules routers) {
         NodeForwardingConfig forwarding = plan.forwarding();
         boolean byRouter = routers.checksTlsOptionsByRouter(settings);
         return Stream.concat(forwarding.closed().stream(), withheld(plan))

@@ -15,6 +15,6 @@ import java.util.List;
 @RegisterForReflection
 public record ProtectedPathDenyRouters(String rule, List<String> entryPoints, List<String> secureEntryPoints) {
     public int priority() {
-        return TraefikRouterPlan.ABOVE_LABELS - 1;
+        return RouterCoexistenceRules.ABOVE_LABELS - 1;
     }
 }

@@ -73,7 +73,7 @@ final class ProxyModelFactory {
         return (socket.startsWith("[") ? "ipv6@" : "ipv4@") + socket;
     }
 
-    static TraefikModel traefik(NodeSettings settings, TraefikRouterPlan routers, Plan plan) {
+    static TraefikModel traefik(NodeSettings settings, RouterCoexistenceRules routers, Plan plan) {
         Optional<TraefikVersion> version = settings.traefik().version().or(routers::version);
         NodeSettings.Traefik traefik = settings.traefik();
         CatchAllHostFilter catchAll = CatchAllHostFilter.of(traefik, routers, plan);
@@ -88,7 +88,7 @@ final class ProxyModelFactory {
                 CatchAllPriority.of(routers, plan),
                 routers.newRules(),
                 !settings.rights().useLoopback(),
-                TraefikRouterPlan.OFFERED_MIDDLEWARES.stream()
+                RouterCoexistenceRules.OFFERED_MIDDLEWARES.stream()
                         .filter(name -> !routers.takenNames().contains(name))
                         .toList(),
                 routers.forms().ofCatchAll(traefik),

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 
 /** Makes the {@link RoutersModel} of a service. Pure. */
-record RoutersModelFactory(NodeSettings.Traefik settings, TraefikRouterPlan routers, TraefikRules rules) {
+record RoutersModelFactory(NodeSettings.Traefik settings, RouterCoexistenceRules routers, TraefikRules rules) {
     // Traefik before this release has no child routers, or loses the children of a router with several entry points.
     private static final TraefikVersion CHILD_ROUTERS = new TraefikVersion(3, 6, 2);
 
@@ -17,7 +17,7 @@ record RoutersModelFactory(NodeSettings.Traefik settings, TraefikRouterPlan rout
         if (service.section() == ServicesYamlSection.TCP) {
             return RoutersModel.alone(List.of());
         }
-        TraefikRouterPlan.OfService planned = routers.of(service, settings);
+        RouterCoexistenceRules.OfService planned = routers.of(service, settings);
         boolean open = isOpen(service, planned);
         boolean direct = planned.direct()
                 && !isGuardedByOthers(service, directHost)
@@ -25,7 +25,8 @@ record RoutersModelFactory(NodeSettings.Traefik settings, TraefikRouterPlan rout
         List<ServiceRouter> own = open && (!site.claims().isEmpty() || rules.sharesAHost(service))
                 ? ServiceRouter.of(service, site, planned, rules, settings)
                 : List.of();
-        Optional<RateLimitRouterTree> rate = RateLimitRouterTree.of(service, own, planned, direct ? directHost : "");
+        Optional<RoutersSharingRateLimit> rate =
+                RoutersSharingRateLimit.of(service, own, planned, direct ? directHost : "");
         return new RoutersModel(
                 open,
                 direct,
@@ -44,7 +45,7 @@ record RoutersModelFactory(NodeSettings.Traefik settings, TraefikRouterPlan rout
     }
 
     private TlsHostMatcherSyntax form(
-            Service service, TraefikRouterPlan.OfService planned, List<String> hosts, Optional<String> resolver) {
+            Service service, RouterCoexistenceRules.OfService planned, List<String> hosts, Optional<String> resolver) {
         String options = service.site().entrance().options().orElse(planned.tlsOptions());
         return routers.forms().ofService(hosts, options, settings, resolver);
     }
@@ -60,11 +61,11 @@ record RoutersModelFactory(NodeSettings.Traefik settings, TraefikRouterPlan rout
      * Returns true if Traefik routers are written for the service's host names. A service with TLS options gets them
      * only if {@code traefik.https_entrypoint} is set, since the options would not apply otherwise.
      */
-    private boolean isOpen(Service service, TraefikRouterPlan.OfService planned) {
+    private boolean isOpen(Service service, RouterCoexistenceRules.OfService planned) {
         return planned.open()
                 && (service.site().entrance().options().isEmpty()
                         || settings.httpsEntryPoint().isPresent())
-                && (planned.patterns() != TraefikRouterPlan.Patterns.REFUSED
+                && (planned.patterns() != RouterCoexistenceRules.Patterns.REFUSED
                         || !rules.ofNames(service).isEmpty());
     }
 
@@ -85,8 +86,8 @@ record RoutersModelFactory(NodeSettings.Traefik settings, TraefikRouterPlan rout
                 .isPresent();
     }
 
-    private Optional<ProtectedPathDenyRouters> refusal(Service service, TraefikRouterPlan.OfService planned) {
-        if (planned.priority() != TraefikRouterPlan.ABOVE_LABELS) {
+    private Optional<ProtectedPathDenyRouters> refusal(Service service, RouterCoexistenceRules.OfService planned) {
+        if (planned.priority() != RouterCoexistenceRules.ABOVE_LABELS) {
             return Optional.empty();
         }
         return Optional.of(rules.ofGuardedPaths(service))

@@ -32,13 +32,13 @@ public record ServiceRouter(
     static List<ServiceRouter> of(
             Service service,
             SiteModel site,
-            TraefikRouterPlan.OfService planned,
+            RouterCoexistenceRules.OfService planned,
             TraefikRules rules,
             NodeSettings.Traefik settings) {
         boolean two = settings.httpEntryPoint().isPresent()
                 && settings.httpsEntryPoint().isPresent();
         // Do not split a rate-limited router for buffering or caching: Traefik would allow each part the full rate.
-        // RateLimitRouterTree makes that split in child routers, behind one shared limit.
+        // RoutersSharingRateLimit makes that split in child routers, behind one shared limit.
         boolean limited = service.site().access().rate().isPresent();
         return byHost(service, passed(site, planned), planned, rules).stream()
                 .flatMap(router -> limited ? Stream.of(router) : router.byRequest(service, planned))
@@ -47,11 +47,12 @@ public record ServiceRouter(
     }
 
     private static List<ServiceRouter> byHost(
-            Service service, List<String> passed, TraefikRouterPlan.OfService planned, TraefikRules rules) {
+            Service service, List<String> passed, RouterCoexistenceRules.OfService planned, TraefikRules rules) {
         String name = service.name().value();
         String names = rules.ofNames(service);
-        String patterns = planned.patterns() == TraefikRouterPlan.Patterns.REFUSED ? "" : rules.ofPatterns(service);
-        if (planned.patterns() == TraefikRouterPlan.Patterns.WITH_NAMES) {
+        String patterns =
+                planned.patterns() == RouterCoexistenceRules.Patterns.REFUSED ? "" : rules.ofPatterns(service);
+        if (planned.patterns() == RouterCoexistenceRules.Patterns.WITH_NAMES) {
             return List.of(
                     new ServiceRouter(name, planned.rule(names + " || " + patterns), OF_PATTERNS, passed, false, true));
         }
@@ -76,7 +77,7 @@ public record ServiceRouter(
      * Splits this router so that only possibly oversized requests pass the buffering middleware, and only static files
      * the cache middleware. Returns it alone if the service needs neither.
      */
-    Stream<ServiceRouter> byRequest(Service service, TraefikRouterPlan.OfService planned) {
+    Stream<ServiceRouter> byRequest(Service service, RouterCoexistenceRules.OfService planned) {
         return bySize(service)
                 .flatMap(router -> service.cache().isPresent() && planned.cached()
                         ? router.split(":static", STATIC, router.middlewares, service.name() + ":cache")
@@ -92,7 +93,7 @@ public record ServiceRouter(
      * Returns the middlewares that the service's requests pass. HTTP/2 gets no retry, which loses answers in Traefik
      * 3.6.
      */
-    private static List<String> passed(SiteModel site, TraefikRouterPlan.OfService planned) {
+    private static List<String> passed(SiteModel site, RouterCoexistenceRules.OfService planned) {
         return Stream.of(
                         planned.middlewares().stream(),
                         site.traefik().middlewares().stream().map(SiteModel.Middleware::name),

@@ -7,9 +7,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
@@ -32,7 +32,10 @@ public record SpilloverRouter(int priority, String to, List<String> urls) {
     }
 
     static SpilloverRouter of(
-            NodeForwardingConfig forwarding, ServicePlan plan, DiscoveredRoute route, RouteForwardingPlan variant) {
+            NodeForwardingConfig forwarding,
+            ServicePlan plan,
+            DiscoveredRoute route,
+            ForwardingRouterSettings variant) {
         ServiceName service = plan.service().name();
         Optional<NodeForwardingConfig.Target> back = forwarding.wayBack(service, variant.scheme());
         if (back.isEmpty() || !plan.options().shared()) {
@@ -49,7 +52,7 @@ public record SpilloverRouter(int priority, String to, List<String> urls) {
             return NONE;
         }
         int priority = variant.above().orElseThrow();
-        if (variant.hopKind() == RouteForwardingPlan.HopKind.HEADERS) {
+        if (variant.hopKind() == ForwardingRouterSettings.HopKind.HEADERS) {
             Stream<URI> there = twins.stream()
                     .map(twin -> Objects.requireNonNull(
                             variant.edges().get(twin.backend().node())));

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.apply.render.model;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 
 /**
  * The router that keeps the visitors of a sticky route with their twin, on a node whose own twin serves.
@@ -27,7 +27,7 @@ public record StickyRouter(int priority, String ownCookie, String to) {
             NodeForwardingConfig.Listener listener,
             Service service,
             DiscoveredRoute route,
-            RouteForwardingPlan variant) {
+            ForwardingRouterSettings variant) {
         if (!isNeeded(route, variant) || variant.above().isEmpty()) {
             return NONE;
         }
@@ -47,10 +47,10 @@ public record StickyRouter(int priority, String ownCookie, String to) {
     }
 
     /** Returns true if the route is sticky, and twins on other nodes may have sessions. */
-    static boolean isNeeded(DiscoveredRoute route, RouteForwardingPlan variant) {
+    static boolean isNeeded(DiscoveredRoute route, ForwardingRouterSettings variant) {
         return route.sticky()
                 && !route.copies().takesTurns()
-                && variant.hopKind() == RouteForwardingPlan.HopKind.PROXY_POOL;
+                && variant.hopKind() == ForwardingRouterSettings.HopKind.PROXY_POOL;
     }
 
     /** Describes the router without {@link #to}, which contains the secret key of the PROXY hop. */

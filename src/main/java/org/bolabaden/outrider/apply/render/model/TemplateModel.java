@@ -38,7 +38,7 @@ public record TemplateModel(
         List<ServiceModel> tcp,
         List<PeerForwardingRouter> edgeRouters,
         HopModel hop,
-        MaintenanceModel maintenance)
+        MaintenancePagesModel maintenance)
         implements DocumentedTemplateType {
 
     public TemplateModel {
@@ -87,8 +87,8 @@ public record TemplateModel(
     }
 
     /** The site settings of all services together. */
-    public CrossServiceSiteSettings sites() {
-        return new CrossServiceSiteSettings(http, tcp);
+    public CombinedSiteRoutingRules sites() {
+        return new CombinedSiteRoutingRules(http, tcp);
     }
 
     /** Returns the model with this machine's support for IPv6, and with what is kept from the previous file. */
@@ -156,6 +156,6 @@ public record TemplateModel(
                 tcp.stream().map(ofService).toList(),
                 List.of(),
                 hop.structure(),
-                new MaintenanceModel(maintenance.bind(), maintenance.pages(), List.of()));
+                new MaintenancePagesModel(maintenance.bind(), maintenance.pages(), List.of()));
     }
 }

@@ -14,14 +14,14 @@ import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Site;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.docker.services.ContainerServices;
+import org.bolabaden.outrider.fleet.docker.services.ContainerServiceRegistrar;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -33,7 +33,7 @@ import org.bolabaden.outrider.support.observe.Version;
 /** Makes the templates' {@link TemplateModel} of a plan. */
 public final class TemplateModelBuilder {
     private final NodeSettings settings;
-    private final TraefikRouterPlan routers;
+    private final RouterCoexistenceRules routers;
     private final Set<String> claimedHosts = new HashSet<>();
 
     private final TraefikRules rules;
@@ -50,7 +50,7 @@ public final class TemplateModelBuilder {
 
     private TemplateModelBuilder(
             NodeSettings settings,
-            TraefikRouterPlan routers,
+            RouterCoexistenceRules routers,
             TraefikRules rules,
             Map<Path, BasicAuthFile> logins,
             LastServices last) {
@@ -82,7 +82,7 @@ public final class TemplateModelBuilder {
      * HAProxy template gets the {@code global} section.
      */
     public static Function<Template, TemplateModel> of(
-            NodeSettings settings, String registryVersion, Plan plan, TraefikRouterPlanProvider traefik) {
+            NodeSettings settings, String registryVersion, Plan plan, RouterCoexistenceRulesProvider traefik) {
         return of(settings, registryVersion, plan, traefik, new Kept());
     }
 
@@ -96,10 +96,14 @@ public final class TemplateModelBuilder {
     }
 
     public static Function<Template, TemplateModel> of(
-            NodeSettings settings, String registryVersion, Plan plan, TraefikRouterPlanProvider traefik, Kept kept) {
+            NodeSettings settings,
+            String registryVersion,
+            Plan plan,
+            RouterCoexistenceRulesProvider traefik,
+            Kept kept) {
         List<Service> services =
                 plan.services().values().stream().map(ServicePlan::service).toList();
-        TraefikRouterPlan routers = traefik.routers(settings, registryVersion, services);
+        RouterCoexistenceRules routers = traefik.routers(settings, registryVersion, services);
         Optional<Template> first = settings.templates().stream()
                 .filter(template -> ProxyKind.of(template) == ProxyKind.HAPROXY)
                 .findFirst();
@@ -135,7 +139,7 @@ public final class TemplateModelBuilder {
      */
     public static TemplateModel of(
             String version, String registryVersion, NodeSettings settings, Plan plan, boolean global) {
-        return of(version, registryVersion, settings, plan, global, TraefikRouterPlan.ALONE);
+        return of(version, registryVersion, settings, plan, global, RouterCoexistenceRules.ALONE);
     }
 
     /**
@@ -149,7 +153,7 @@ public final class TemplateModelBuilder {
             NodeSettings settings,
             Plan plan,
             boolean global,
-            TraefikRouterPlan routers) {
+            RouterCoexistenceRules routers) {
         return of(version, registryVersion, settings, plan, global, routers, Map.of(), new LastServices());
     }
 
@@ -159,7 +163,7 @@ public final class TemplateModelBuilder {
             NodeSettings settings,
             Plan plan,
             boolean global,
-            TraefikRouterPlan routers,
+            RouterCoexistenceRules routers,
             Map<Path, BasicAuthFile> logins,
             LastServices last) {
         TemplateModelBuilder models = new TemplateModelBuilder(
@@ -189,7 +193,7 @@ public final class TemplateModelBuilder {
                 tcp,
                 edges,
                 PeerHopModelFactory.of(plan, settings.traefik(), routers),
-                new MaintenanceModelFactory(plan, settings, routers, models.rules, http).model());
+                new MaintenancePagesModelFactory(plan, settings, routers, models.rules, http).model());
     }
 
     private static List<String> hosts(Service service) {
@@ -288,8 +292,8 @@ public final class TemplateModelBuilder {
 
     private static CheckModel check(ServicePlan plan) {
         Service service = plan.service();
-        Check check = service.backends().isEmpty()
-                ? ContainerServices.check(service.section(), DiscoveryRules.ALL.schedule())
+        HealthCheckDefinition check = service.backends().isEmpty()
+                ? ContainerServiceRegistrar.check(service.section(), DiscoveryRules.ALL.schedule())
                 : service.backends().getFirst().check();
         long interval = check.schedule().interval().toMillis();
         long timeout = check.schedule().timeout().toMillis();
@@ -300,14 +304,15 @@ public final class TemplateModelBuilder {
         return switch (check) {
             // Give the proxy a plain TCP check if its own HTTP check cannot do what is configured: another address,
             // separate TLS settings, following redirects or extra headers.
-            case Check.Http http
+            case HealthCheckDefinition.Http http
             when http.common().elsewhere()
                     || http.tls().isPresent()
                     || http.request().followRedirects()
                     || !http.request().headers().isEmpty() -> connection;
             // Give the proxy a plain TCP check for HTTP/2 servers, which may not speak the HTTP/1.1 of its HTTP check.
-            case Check.Http http when http.speaksHttp2() || service.wire().http2() -> connection;
-            case Check.Http http ->
+            case HealthCheckDefinition.Http http
+            when http.speaksHttp2() || service.wire().http2() -> connection;
+            case HealthCheckDefinition.Http http ->
                 new CheckModel(
                         "http",
                         http.request().method(),

@@ -2,9 +2,9 @@ package org.bolabaden.outrider.apply.render.model;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 
 /**
  * The router that hands the WebSockets for this node's own {@code one-at-a-time} copy to HAProxy, which can end them when the turn passes.
@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 public record WebSocketRouter(int priority, String url, String to) {
     static final WebSocketRouter NONE = new WebSocketRouter(0, "", "");
 
-    static WebSocketRouter of(NodeForwardingConfig forwarding, Service service, RouteForwardingPlan variant) {
+    static WebSocketRouter of(NodeForwardingConfig forwarding, Service service, ForwardingRouterSettings variant) {
         return forwarding
                 .listener()
                 .filter(listener -> service.copies().standsIn() && listener.leadsBack(variant))

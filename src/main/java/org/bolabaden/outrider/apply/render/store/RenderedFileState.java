@@ -23,7 +23,7 @@ public record RenderedFileState(
         Optional<String> structure,
         Optional<String> live,
         Instant at,
-        List<HistoryEntry> history) {
+        List<RenderedFileHistoryEntry> history) {
     static final RenderedFileState NONE = new RenderedFileState(
             Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Instant.EPOCH, List.of());
 
@@ -70,7 +70,7 @@ public record RenderedFileState(
         return written.isPresent() && live.isPresent() && !live.equals(structure) && !live.equals(written);
     }
 
-    public RenderedFileState aboutToWrite(RenderedOutput next) {
+    public RenderedFileState aboutToWrite(RenderedConfigText next) {
         return new RenderedFileState(written, Optional.of(next.fingerprint()), structure, live, at, history);
     }
 
@@ -82,7 +82,7 @@ public record RenderedFileState(
         return new RenderedFileState(written, Optional.of(file.fingerprint()), structure, live, at, history);
     }
 
-    public RenderedFileState wrote(RenderedOutput next, Instant now) {
+    public RenderedFileState wrote(RenderedConfigText next, Instant now) {
         return new RenderedFileState(
                 Optional.of(next.fingerprint()), Optional.empty(), Optional.of(next.structure()), live, now, history);
     }
@@ -90,7 +90,7 @@ public record RenderedFileState(
     /**
      * Returns what Outrider remembers about a rendered file after it has restored an earlier version from the history.
      */
-    public RenderedFileState putBack(HistoryEntry entry, Instant now) {
+    public RenderedFileState putBack(RenderedFileHistoryEntry entry, Instant now) {
         return new RenderedFileState(
                 Optional.of(entry.fingerprint()), Optional.empty(), entry.structure(), live, now, history);
     }
@@ -99,7 +99,7 @@ public record RenderedFileState(
         return new RenderedFileState(written, writing, structure, mark, at, history);
     }
 
-    RenderedFileState history(List<HistoryEntry> entries) {
+    RenderedFileState history(List<RenderedFileHistoryEntry> entries) {
         return new RenderedFileState(written, writing, structure, live, at, entries);
     }
 }

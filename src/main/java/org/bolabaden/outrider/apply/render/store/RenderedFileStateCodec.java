@@ -43,12 +43,12 @@ public final class RenderedFileStateCodec {
 
     @RegisterForReflection
     private record Copy(String file, String sha256, Optional<String> structure, Instant at) {
-        static Copy of(HistoryEntry entry) {
+        static Copy of(RenderedFileHistoryEntry entry) {
             return new Copy(entry.file(), entry.fingerprint(), entry.structure(), entry.at());
         }
 
-        HistoryEntry toEntry() {
-            return new HistoryEntry(file, sha256, structure, at);
+        RenderedFileHistoryEntry toEntry() {
+            return new RenderedFileHistoryEntry(file, sha256, structure, at);
         }
     }
 
@@ -64,16 +64,17 @@ public final class RenderedFileStateCodec {
     }
 
     /** Rebuilds the history of a lost record from the files in its directory. Their authors are no longer known. */
-    static List<HistoryEntry> historyWithout(Path home) {
-        List<HistoryEntry> entries = new ArrayList<>();
+    static List<RenderedFileHistoryEntry> historyWithout(Path home) {
+        List<RenderedFileHistoryEntry> entries = new ArrayList<>();
         try (Stream<Path> files = Files.list(home)) {
             for (Path file : files.sorted().toList()) {
                 String name = file.getFileName().toString();
-                HistoryEntry entry = new HistoryEntry(name, "", Optional.empty(), Instant.EPOCH);
+                RenderedFileHistoryEntry entry =
+                        new RenderedFileHistoryEntry(name, "", Optional.empty(), Instant.EPOCH);
                 if (entry.number() > 0) {
                     String fingerprint =
                             FileContent.read(file).map(FileContent::fingerprint).orElse("");
-                    entries.add(new HistoryEntry(name, fingerprint, Optional.empty(), Instant.EPOCH));
+                    entries.add(new RenderedFileHistoryEntry(name, fingerprint, Optional.empty(), Instant.EPOCH));
                 }
             }
         } catch (IOException none) {

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 
 /** The services that a service sends requests on to. */
-record ChildServiceReferences(ProviderDefinitionIndex definitions) {
+record ChildServiceReferences(DynamicConfigNameIndex definitions) {
     // The kinds of service that name their children in a list.
     private static final List<String> LISTS = List.of("weighted", "highestRandomWeight");
     private static final List<String> KINDS =
@@ -64,14 +64,14 @@ record ChildServiceReferences(ProviderDefinitionIndex definitions) {
 
     private boolean reaches(Table from, String name, Set<String> seen) {
         for (Child child : of(from)) {
-            String local = ProviderDefinitionIndex.localName(child.name().text());
+            String local = DynamicConfigNameIndex.localName(child.name().text());
             if (local.equals(name)) {
                 return true;
             }
             Optional<Table> next = seen.add(local)
                     ? definitions
                             .find(ConfigElementKind.HTTP_SERVICE, local)
-                            .map(ProviderDefinitionIndex.Definition::table)
+                            .map(DynamicConfigNameIndex.Definition::table)
                     : Optional.empty();
             if (next.isPresent() && reaches(next.get(), name, seen)) {
                 return true;

@@ -201,10 +201,10 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
             ConfigFileProblems findings) {
         List<DynamicConfigFile> all = new ArrayList<>(List.of(file));
         all.addAll(siblings.files());
-        ProviderDefinitionIndex definitions = new ProviderDefinitionIndex(all, complete, named.get());
+        DynamicConfigNameIndex definitions = new DynamicConfigNameIndex(all, complete, named.get());
         HttpSectionCheck.check(file, definitions, parents(all), dialect, findings);
         TcpUdpSectionCheck.check(file, definitions, findings);
-        duplicates(file, new ProviderDefinitionIndex(siblings.files(), true), findings);
+        duplicates(file, new DynamicConfigNameIndex(siblings.files(), true), findings);
     }
 
     /** Returns the routers that other routers name as their parent. These need no service. */
@@ -214,12 +214,11 @@ public final class DynamicConfigurationCheck implements RenderedConfigCheck {
                 file,
                 ConfigElementKind.HTTP_ROUTER,
                 (name, line, router) -> router.scalars("parentRefs")
-                        .forEach(parent -> parents.add(ProviderDefinitionIndex.localName(parent.text())))));
+                        .forEach(parent -> parents.add(DynamicConfigNameIndex.localName(parent.text())))));
         return parents;
     }
 
-    private static void duplicates(
-            DynamicConfigFile file, ProviderDefinitionIndex others, ConfigFileProblems findings) {
+    private static void duplicates(DynamicConfigFile file, DynamicConfigNameIndex others, ConfigFileProblems findings) {
         for (ConfigElementKind kind : UNIQUE) {
             file.defined(kind)
                     .forEach((name, entry) -> others.find(kind, name)

@@ -23,13 +23,13 @@ final class HttpSectionCheck {
     private static final TraefikVersion ALL_STRATEGIES = new TraefikVersion(3, 6, 0);
     private static final Set<String> SCHEMES = Set.of("http", "https", "h2c");
 
-    private final ProviderDefinitionIndex definitions;
+    private final DynamicConfigNameIndex definitions;
     private final ConfigFileProblems findings;
     private final UndefinedReferenceCheck references;
     private final TraefikVersionAndSyntax dialect;
 
     private HttpSectionCheck(
-            ProviderDefinitionIndex definitions, TraefikVersionAndSyntax dialect, ConfigFileProblems findings) {
+            DynamicConfigNameIndex definitions, TraefikVersionAndSyntax dialect, ConfigFileProblems findings) {
         this.dialect = dialect;
         this.definitions = definitions;
         this.findings = findings;
@@ -38,7 +38,7 @@ final class HttpSectionCheck {
 
     static void check(
             DynamicConfigFile file,
-            ProviderDefinitionIndex definitions,
+            DynamicConfigNameIndex definitions,
             Set<String> parents,
             TraefikVersionAndSyntax dialect,
             ConfigFileProblems findings) {

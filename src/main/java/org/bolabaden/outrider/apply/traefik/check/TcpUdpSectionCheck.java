@@ -9,7 +9,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
 /** Checks the rules, references and servers in a file's {@code tcp} and {@code udp} sections. */
 record TcpUdpSectionCheck(UndefinedReferenceCheck references, ConfigFileProblems findings) {
-    static void check(DynamicConfigFile file, ProviderDefinitionIndex definitions, ConfigFileProblems findings) {
+    static void check(DynamicConfigFile file, DynamicConfigNameIndex definitions, ConfigFileProblems findings) {
         TcpUdpSectionCheck check = new TcpUdpSectionCheck(new UndefinedReferenceCheck(definitions, findings), findings);
         HttpSectionCheck.each(file, ConfigElementKind.TCP_ROUTER, check::tcpRouter);
         HttpSectionCheck.each(

@@ -29,7 +29,7 @@ public final class LocalRegistryReplica {
     private final Path held;
     private final Path incoming;
     private volatile Optional<RegistryVersion> edition = Optional.empty();
-    private volatile VersionAncestry lineage = VersionAncestry.NONE;
+    private volatile RegistryVersionAncestry lineage = RegistryVersionAncestry.NONE;
     // The readers of the saved edition's files, for a comparison that does not unpack the edition. Empty until the
     // first comparison.
     private Map<String, RegistryFileReadPermission> readers = Map.of();
@@ -53,7 +53,7 @@ public final class LocalRegistryReplica {
         edition = Optional.of(saved.edition());
     }
 
-    VersionAncestry lineage() {
+    RegistryVersionAncestry lineage() {
         return lineage;
     }
 
@@ -160,16 +160,16 @@ public final class LocalRegistryReplica {
      * Replaces the registry's files by the version that was accepted from a peer. Returns empty if there is none, or it
      * has already been written.
      */
-    Optional<RegistryReplaceResult> finish(NodeSettings settings) throws IOException {
+    Optional<PeerRegistryOverwriteResult> finish(NodeSettings settings) throws IOException {
         Optional<RegistryVersionBundle> own = read(held);
         Optional<RegistryVersionBundle> next = read(incoming)
                 .filter(one ->
                         own.isPresent() && one.edition().replaces(own.get().edition()));
-        Optional<RegistryReplaceResult> done = Optional.empty();
+        Optional<PeerRegistryOverwriteResult> done = Optional.empty();
         if (next.isPresent()) {
             RegistryVersionBundle before = own.orElseThrow();
             RegistryVersionWriter writer = new RegistryVersionWriter(base(settings));
-            done = Optional.of(new RegistryReplaceResult(
+            done = Optional.of(new PeerRegistryOverwriteResult(
                     before.edition(),
                     next.get().edition(),
                     next.get().descendsFrom(before.edition()),

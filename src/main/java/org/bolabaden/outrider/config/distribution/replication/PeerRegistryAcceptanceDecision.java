@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.config.distribution.replication;
 
-import org.bolabaden.outrider.config.registry.ObservedFleetMembership;
+import org.bolabaden.outrider.config.registry.KnownNodeAddressesAndLiveness;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.running.NodeListChangeGuard;
 
@@ -41,7 +41,7 @@ sealed interface PeerRegistryAcceptanceDecision {
             RegistryVersionBundle own,
             Registry running,
             LocalRegistryReplica.Offer offer,
-            ObservedFleetMembership known,
+            KnownNodeAddressesAndLiveness known,
             boolean listed,
             boolean mayOutbid) {
         RegistryVersionBundle offered = offer.files();
@@ -68,7 +68,7 @@ sealed interface PeerRegistryAcceptanceDecision {
 
     private static boolean isWorse(
             RegistryVersionBundle own, RegistryVersionBundle offered, NodeListChangeGuard change) {
-        ObservedFleetMembership known = change.known();
+        KnownNodeAddressesAndLiveness known = change.known();
         boolean cutsOff = change.dropped().stream().anyMatch(known.alive()::contains)
                 || change.falseAddress().isPresent();
         boolean bringsBack = own.hasCommandUnknownTo(offered)

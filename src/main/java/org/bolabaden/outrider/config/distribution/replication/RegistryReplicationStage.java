@@ -166,7 +166,7 @@ public final class RegistryReplicationStage implements Stage {
 
     /** Warns if the present edition has the files of an earlier one, unless a command has made them so. */
     private void reportReturn(RegistryVersion before) {
-        VersionAncestry lineage = replica.lineage();
+        RegistryVersionAncestry lineage = replica.lineage();
         replica.edition()
                 .filter(now -> !lineage.commanded().equals(Optional.of(now)))
                 .flatMap(now -> lineage.ancestorWith(now.version()))
@@ -194,7 +194,7 @@ public final class RegistryReplicationStage implements Stage {
 
     private boolean write() {
         try {
-            Optional<RegistryReplaceResult> done =
+            Optional<PeerRegistryOverwriteResult> done =
                     replica.finish(registry.running().settings());
             done.filter(one -> !one.from().version().equals(one.to().version())).ifPresent(one -> {
                 events.emit(Event.info("registry_fetched")
@@ -202,7 +202,7 @@ public final class RegistryReplicationStage implements Stage {
                         .reason(one.reason()));
                 reportReturn(one.from());
             });
-            return done.filter(RegistryReplaceResult::descends).isPresent();
+            return done.filter(PeerRegistryOverwriteResult::descends).isPresent();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

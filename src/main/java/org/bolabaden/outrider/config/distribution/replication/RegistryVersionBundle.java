@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
  */
 record RegistryVersionBundle(
         RegistryVersion edition,
-        VersionAncestry lineage,
+        RegistryVersionAncestry lineage,
         String source,
         SortedMap<String, byte[]> contents,
         Map<String, RegistryFileReadPermission> readers) {
@@ -28,7 +28,7 @@ record RegistryVersionBundle(
     /** Returns a registry version without ancestors, for the files of a node that has recorded no version yet. */
     static RegistryVersionBundle found(LoadedRegistry loaded, Map<String, RegistryFileReadPermission> readers) {
         return new RegistryVersionBundle(
-                edition(1, loaded), VersionAncestry.NONE, loaded.source(), loaded.contents(), readers);
+                edition(1, loaded), RegistryVersionAncestry.NONE, loaded.source(), loaded.contents(), readers);
     }
 
     /**
@@ -40,7 +40,7 @@ record RegistryVersionBundle(
     RegistryVersionBundle editedTo(
             LoadedRegistry loaded, Map<String, RegistryFileReadPermission> now, long above, boolean commanded) {
         RegistryVersion next = edition(Math.max(edition.generation(), above) + 1, loaded);
-        VersionAncestry below = lineage.below(edition);
+        RegistryVersionAncestry below = lineage.below(edition);
         return new RegistryVersionBundle(
                 next, commanded ? below.commandedIn(next) : below, loaded.source(), loaded.contents(), now);
     }

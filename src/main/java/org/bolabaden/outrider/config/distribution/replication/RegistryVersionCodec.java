@@ -90,10 +90,10 @@ final class RegistryVersionCodec {
         readers.keySet().retainAll(contents.keySet());
         return new RegistryVersionBundle(
                 RegistryVersion.parse(root.path("edition").asText()),
-                new VersionAncestry(
+                new RegistryVersionAncestry(
                         root.path("ancestors")
                                 .valueStream()
-                                .limit(VersionAncestry.MAX_ANCESTORS)
+                                .limit(RegistryVersionAncestry.MAX_ANCESTORS)
                                 .map(one -> RegistryVersion.parse(one.asText()))
                                 .toList(),
                         RegistryVersion.read(root.path("commanded").asText()),

@@ -25,11 +25,12 @@ public record Regex(String text) {
             throw new IllegalArgumentException("not 1 to " + MAX + " characters");
         }
         if (RegexSizeEstimator.of(text) > RegexSizeEstimator.MAX) {
-            throw new ValueLimitException("the expression is too large with its repeats written out, expected at most "
-                    + RegexSizeEstimator.MAX + " steps; write + or * in place of a count such as {1000}");
+            throw new ConfigValueOverLimitException(
+                    "the expression is too large with its repeats written out, expected at most "
+                            + RegexSizeEstimator.MAX + " steps; write + or * in place of a count such as {1000}");
         }
         if (RegexCompileHangGuard.isEndless(text)) {
-            throw new ValueLimitException(
+            throw new ConfigValueOverLimitException(
                     "(?i) cannot be used with the letters U+1C80 to U+1C88, expected a range without them, or no (?i)");
         }
         try {

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
-import org.bolabaden.outrider.config.registry.yaml.Yaml;
+import org.bolabaden.outrider.config.registry.yaml.YamlNode;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 
 /** The kinds of YAML file in a configuration directory. */
@@ -55,9 +55,9 @@ public enum ConfigFileKind {
 
     private static Set<String> keys(Path file) {
         ErrorCollector reportedByTheLoad = new ErrorCollector();
-        Optional<Yaml> tree = SourceFile.read(file, reportedByTheLoad)
+        Optional<YamlNode> tree = SourceFile.read(file, reportedByTheLoad)
                 .flatMap(new YamlReader(reportedByTheLoad, KnownConfigKeys::has)::read);
-        return tree.orElse(null) instanceof Yaml.Mapping mapping
+        return tree.orElse(null) instanceof YamlNode.Mapping mapping
                 ? mapping.entries().stream().map(entry -> entry.key().text()).collect(Collectors.toSet())
                 : Set.of();
     }

@@ -15,24 +15,24 @@ import java.util.function.Consumer;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.RegistryLoader.Origin;
 import org.bolabaden.outrider.config.registry.load.services.RegistryAssembler;
-import org.bolabaden.outrider.config.registry.load.services.SyncTempFileMatcher;
+import org.bolabaden.outrider.config.registry.load.services.SyncthingRsyncTempFileMatcher;
 import org.bolabaden.outrider.config.registry.load.settings.NodeSettingsSchema;
 import org.bolabaden.outrider.config.registry.load.settings.ServicesYamlSyncSchema;
 import org.bolabaden.outrider.config.registry.load.settings.TemplateOutputPathValidator;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlPermissionCheck;
+import org.bolabaden.outrider.config.registry.settings.ServicesYamlSandboxCheck;
 import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.EnvironmentOverlay;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
-import org.bolabaden.outrider.config.registry.yaml.FileDecodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.NonConfigFileDetector;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
-import org.bolabaden.outrider.config.registry.yaml.Yaml;
 import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
+import org.bolabaden.outrider.config.registry.yaml.YamlFileDecodeOptions;
+import org.bolabaden.outrider.config.registry.yaml.YamlNode;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 
@@ -219,8 +219,8 @@ public final class ConfigurationDirectory {
     private static void addConflicts(Path place, Set<Path> found) {
         try {
             DirectoryListing.of(place).stream()
-                    .filter(file ->
-                            SyncTempFileMatcher.isConflict(file.getFileName().toString()))
+                    .filter(file -> SyncthingRsyncTempFileMatcher.isConflict(
+                            file.getFileName().toString()))
                     .forEach(found::add);
         } catch (IOException gone) {
             // The load itself reports a directory that cannot be listed.
@@ -259,8 +259,8 @@ public final class ConfigurationDirectory {
 
     private NodeSettings settings(ErrorCollector mistakes) {
         Path path = watcherFile();
-        Yaml nothing = new Yaml.Mapping(SourcePosition.startOf(path), List.of());
-        Yaml written = Files.notExists(path)
+        YamlNode nothing = new YamlNode.Mapping(SourcePosition.startOf(path), List.of());
+        YamlNode written = Files.notExists(path)
                 ? nothing
                 : SourceFile.read(path, mistakes)
                         .flatMap(file -> settings(file, nothing, mistakes))
@@ -275,15 +275,15 @@ public final class ConfigurationDirectory {
                 .orElseThrow(() -> new IllegalStateException("an empty watcher.yaml means the defaults"));
     }
 
-    private FileDecodeSettings ownFile() {
-        return new FileDecodeSettings(directory, KnownConfigKeys::has, Optional.empty());
+    private YamlFileDecodeOptions ownFile() {
+        return new YamlFileDecodeOptions(directory, KnownConfigKeys::has, Optional.empty());
     }
 
     /**
      * Reads watcher.yaml. A file with only comments means the defaults. A completely empty file is a mistake, because a
      * full disk or a broken copy leaves one.
      */
-    private static Optional<Yaml> settings(SourceFile file, Yaml nothing, ErrorCollector mistakes) {
+    private static Optional<YamlNode> settings(SourceFile file, YamlNode nothing, ErrorCollector mistakes) {
         if (YamlReader.isEmpty(file)) {
             mistakes.add(
                     SourcePosition.startOf(file.path()),
@@ -295,8 +295,8 @@ public final class ConfigurationDirectory {
     }
 
     /** Parses the file. If none of its keys belongs to the schema, it is reported as the wrong kind of file. */
-    private static Optional<Yaml> read(SourceFile file, FixedKeyMappingSchema<?> form, ErrorCollector mistakes) {
-        Optional<Yaml> tree = new YamlReader(mistakes, KnownConfigKeys::has).read(file);
+    private static Optional<YamlNode> read(SourceFile file, FixedKeyMappingSchema<?> form, ErrorCollector mistakes) {
+        Optional<YamlNode> tree = new YamlReader(mistakes, KnownConfigKeys::has).read(file);
         if (tree.filter(read -> NonConfigFileDetector.is(read, form)).isEmpty()) {
             return tree;
         }
@@ -345,10 +345,8 @@ public final class ConfigurationDirectory {
         return new RegistryLoader(
                 origin,
                 source,
-                new FileDecodeSettings(
-                        directory,
-                        KnownConfigKeys::has,
-                        Optional.of(new ServicesYamlPermissionCheck(settings.rights()))),
+                new YamlFileDecodeOptions(
+                        directory, KnownConfigKeys::has, Optional.of(new ServicesYamlSandboxCheck(settings.rights()))),
                 new RegistryAssembler(settings, mistakes),
                 earlier,
                 mistakes);

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Objects;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.support.files.DirectoryListing;
-import org.bolabaden.outrider.support.files.FileChangeStamp;
+import org.bolabaden.outrider.support.files.FileAttributesFingerprint;
 
 /**
  * A fingerprint of a file or directory, which shows changes without reading more than needed.
  *
- * @param state the {@link FileChangeStamp} of a file; the identity and names of a directory
+ * @param state the {@link FileAttributesFingerprint} of a file; the identity and names of a directory
  * @param recent a hash of the content of a file that was modified just before, because two writes within one tick of
  *     the filesystem's clock (4 ms on ext4) may leave time and size equal; 0 for an older file
  */
@@ -52,7 +52,7 @@ record FileChangeFingerprint(List<Object> state, int recent) {
     }
 
     private static FileChangeFingerprint ofFile(Path real, BasicFileAttributes attributes) throws IOException {
-        List<Object> state = List.of(real, FileChangeStamp.of(real));
+        List<Object> state = List.of(real, FileAttributesFingerprint.of(real));
         long age = Instant.now().toEpochMilli() - attributes.lastModifiedTime().toMillis();
         boolean readable = attributes.isRegularFile() && attributes.size() <= SourceFile.LARGEST;
         boolean recent = Math.abs(age) < RECENT_MILLIS && readable && Files.isReadable(real);

@@ -21,16 +21,16 @@ import org.bolabaden.outrider.config.registry.load.services.IncludePattern;
 import org.bolabaden.outrider.config.registry.load.services.ParsedServicesCache;
 import org.bolabaden.outrider.config.registry.load.services.RegistryAssembler;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
-import org.bolabaden.outrider.config.registry.settings.ServicesYamlPermissionCheck;
+import org.bolabaden.outrider.config.registry.settings.ServicesYamlSandboxCheck;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
-import org.bolabaden.outrider.config.registry.yaml.FileDecodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.NonConfigFileDetector;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
-import org.bolabaden.outrider.config.registry.yaml.Yaml;
 import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
+import org.bolabaden.outrider.config.registry.yaml.YamlFileDecodeOptions;
+import org.bolabaden.outrider.config.registry.yaml.YamlNode;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
@@ -61,7 +61,7 @@ public final class RegistryLoader {
     private final Path base;
     private final ErrorCollector mistakes;
     private final RegistryAssembler assembly;
-    private final FileDecodeSettings context;
+    private final YamlFileDecodeOptions context;
     private final RegistryLoadCache earlier;
     private final Map<Path, ParsedServicesCache> files = new HashMap<>();
     private final IncludedFileFinder walk = new IncludedFileFinder();
@@ -74,7 +74,7 @@ public final class RegistryLoader {
     RegistryLoader(
             Origin origin,
             Path source,
-            FileDecodeSettings context,
+            YamlFileDecodeOptions context,
             RegistryAssembler assembly,
             RegistryLoadCache earlier,
             ErrorCollector mistakes) {
@@ -97,7 +97,7 @@ public final class RegistryLoader {
 
     /** Returns what the next load can use of this one, which has made that registry. */
     RegistryLoadCache forNextLoad(Registry made) {
-        return new RegistryLoadCache(context.limits().map(ServicesYamlPermissionCheck::rights), files, made.services());
+        return new RegistryLoadCache(context.limits().map(ServicesYamlSandboxCheck::rights), files, made.services());
     }
 
     /** Every file that was read or looked for, and every directory where a further one could match. */
@@ -148,7 +148,7 @@ public final class RegistryLoader {
             SourceFile source, FixedKeyMappingSchema<DecodedServicesYamlFile> form, boolean included) {
         ErrorCollector own = new ErrorCollector();
         Optional<ParsedServicesCache.Shortened> text = source.text(own).map(earlier.of(source.path())::shorten);
-        Optional<Yaml> tree = text.flatMap(some -> new YamlReader(own, context.keys()).parse(source, some.text()));
+        Optional<YamlNode> tree = text.flatMap(some -> new YamlReader(own, context.keys()).parse(source, some.text()));
         NavigableSet<Integer> linesWithFiles = new TreeSet<>();
         YamlDecodeCursor where = new YamlDecodeCursor(own, context.telling(place -> linesWithFiles.add(place.line())));
         Optional<DecodedServicesYamlFile> written = tree.flatMap(read -> form.decode(read, where));
@@ -161,7 +161,7 @@ public final class RegistryLoader {
                     () -> mistakes.add(SourcePosition.startOf(source.path()), "must be read as a whole"));
             return all.map(services -> new DecodedServicesYamlFile(written.get().keys(), services.services()));
         }
-        values += tree.map(Yaml::size).orElse(0);
+        values += tree.map(YamlNode::size).orElse(0);
         if (!own.none()
                 && (included
                         ? NonConfigFileDetector.isNoPartOf(form, source, tree)

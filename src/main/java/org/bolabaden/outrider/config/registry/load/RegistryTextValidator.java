@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
-import org.bolabaden.outrider.config.registry.yaml.FileDecodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
+import org.bolabaden.outrider.config.registry.yaml.YamlFileDecodeOptions;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 
 /** Checks a text for services.yaml that is in no file yet. */
@@ -26,7 +26,7 @@ public final class RegistryTextValidator {
                         tree,
                         new YamlDecodeCursor(
                                 mistakes,
-                                new FileDecodeSettings(Path.of(""), KnownConfigKeys::has, Optional.empty()))));
+                                new YamlFileDecodeOptions(Path.of(""), KnownConfigKeys::has, Optional.empty()))));
         return mistakes.sorted().stream().findFirst().map(ConfigurationError::message);
     }
 }

@@ -36,11 +36,11 @@ public record DiscoveredRoute(
         AuthMiddlewarePresence guard,
         boolean http2,
         boolean sticky,
-        List<RouteForwardingPlan> variants,
+        List<ForwardingRouterSettings> variants,
         TraefikEntryPointNames here,
         Instant since,
         List<NodeName> apart,
-        ReplicaMode copies,
+        ReplicaTrafficPolicy copies,
         Optional<NodeToNodeRequestSecret> mark) {
     /** Follows the service's name in Traefik, if a file of the user's has a router or a service of that name. */
     public static final String BESIDE_THE_USERS = ":shared";

@@ -109,7 +109,7 @@ public record NodeForwardingConfig(
         }
 
         /** Returns true if the WebSockets for this node's own copy of a route can go through HAProxy. */
-        public boolean leadsBack(RouteForwardingPlan variant) {
+        public boolean leadsBack(ForwardingRouterSettings variant) {
             return ownProven.contains(variant.scheme()) && variant.above().isPresent();
         }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
@@ -50,7 +50,7 @@ public record NodeSettings(
         List<NotificationReceiver> receivers,
         Optional<DnsSettings> dns,
         Path stateDir,
-        Optional<ServicesYamlPermissions> registryMay,
+        Optional<ServicesYamlSandboxPolicy> registryMay,
         Optional<DiscoverySettings> discovery,
         Optional<StatusPageSettings> statusPage,
         Optional<CertificateSettings> certificates) {
@@ -62,8 +62,8 @@ public record NodeSettings(
     }
 
     /** Returns what the registry may do on this node besides naming services. The default is everything. */
-    public ServicesYamlPermissions rights() {
-        return registryMay.orElse(ServicesYamlPermissions.EVERYTHING);
+    public ServicesYamlSandboxPolicy rights() {
+        return registryMay.orElse(ServicesYamlSandboxPolicy.EVERYTHING);
     }
 
     /** Returns the UNIX socket over which commands reach the sidecar, or empty if they use only {@code api.listen}. */
@@ -146,7 +146,7 @@ public record NodeSettings(
      * @param frontDoor how this node checks its own proxy; empty if it does not
      */
     public record HealthChecks(
-            Check.Schedule schedule,
+            HealthCheckDefinition.Schedule schedule,
             int consecutiveFailures,
             int recovery,
             Duration fastInterval,
@@ -157,7 +157,7 @@ public record NodeSettings(
             LoadBalancingSettings pool,
             Optional<SiteProbeSettings> frontDoor) {
         public static final HealthChecks DEFAULT = new HealthChecks(
-                new Check.Schedule(Duration.ofSeconds(2), Duration.ofMillis(500)),
+                new HealthCheckDefinition.Schedule(Duration.ofSeconds(2), Duration.ofMillis(500)),
                 3,
                 2,
                 Duration.ofMillis(250),

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Set;
 
 /** The decoded values of one mapping, by key. */
-public final class DecodedMapping extends DecodedValueLookup {
-    private final Yaml.Mapping mapping;
+public final class DecodedMapping extends DecodedValuesByKey {
+    private final YamlNode.Mapping mapping;
     private final YamlDecodeCursor where;
 
     private DecodedMapping(
-            Yaml.Mapping mapping,
+            YamlNode.Mapping mapping,
             YamlDecodeCursor where,
             Map<String, ValueWithPosition<?>> values,
             Set<String> present) {
@@ -21,7 +21,7 @@ public final class DecodedMapping extends DecodedValueLookup {
     }
 
     /** Decodes every key that is present, so that every mistake is reported. */
-    static DecodedMapping decode(Yaml.Mapping mapping, Iterable<Key<?>> keys, YamlDecodeCursor where) {
+    static DecodedMapping decode(YamlNode.Mapping mapping, Iterable<Key<?>> keys, YamlDecodeCursor where) {
         Map<String, ValueWithPosition<?>> values = new LinkedHashMap<>();
         Set<String> present = new HashSet<>();
         for (Key<?> key : keys) {
@@ -47,7 +47,7 @@ public final class DecodedMapping extends DecodedValueLookup {
                 .ifPresent(entry -> where.key(key.name()).error(entry.value().place(), message));
     }
 
-    public Yaml.Mapping mapping() {
+    public YamlNode.Mapping mapping() {
         return mapping;
     }
 

@@ -20,13 +20,13 @@ public record DictionarySchema<K, V>(ScalarSchema<K> name, Schema<V> value, Stri
     public record Row<K, V>(ValueWithPosition<K> name, V value) {}
 
     @Override
-    public Optional<List<Row<K, V>>> decode(Yaml table, YamlDecodeCursor where) {
-        if (!(table instanceof Yaml.Mapping mapping)) {
+    public Optional<List<Row<K, V>>> decode(YamlNode table, YamlDecodeCursor where) {
+        if (!(table instanceof YamlNode.Mapping mapping)) {
             where.unexpected(table, expected);
             return Optional.empty();
         }
         List<Row<K, V>> rows = new ArrayList<>();
-        for (Yaml.Entry entry : mapping.entries()) {
+        for (YamlNode.Entry entry : mapping.entries()) {
             YamlDecodeCursor inside = where.named(entry.key().text());
             Optional<ValueWithPosition<K>> key = name.located().decode(entry.key(), inside);
             Optional<V> decoded = value.decode(entry.value(), inside);

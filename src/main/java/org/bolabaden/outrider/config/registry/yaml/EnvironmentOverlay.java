@@ -22,24 +22,25 @@ public final class EnvironmentOverlay {
     }
 
     /** Returns the file's mapping with the values that environment variables override. */
-    public Yaml over(Yaml file, FixedKeyMappingSchema<?> form) {
-        return file instanceof Yaml.Mapping mapping ? over(mapping, form, PREFIX) : file;
+    public YamlNode over(YamlNode file, FixedKeyMappingSchema<?> form) {
+        return file instanceof YamlNode.Mapping mapping ? over(mapping, form, PREFIX) : file;
     }
 
-    private Yaml.Mapping over(Yaml.Mapping mapping, FixedKeyMappingSchema<?> form, String prefix) {
-        List<Yaml.Entry> entries = new ArrayList<>(mapping.entries());
+    private YamlNode.Mapping over(YamlNode.Mapping mapping, FixedKeyMappingSchema<?> form, String prefix) {
+        List<YamlNode.Entry> entries = new ArrayList<>(mapping.entries());
         for (Key<?> key : form.keys()) {
             String variable = prefix + "_" + key.name().toUpperCase(Locale.ROOT).replace('-', '_');
-            Optional<Yaml.Entry> written = mapping.find(key.name());
-            replacement(key.form(), written.map(Yaml.Entry::value), variable).ifPresent(value -> {
-                written.ifPresent(entries::remove);
-                entries.add(new Yaml.Entry(name(key, value.place()), value));
-            });
+            Optional<YamlNode.Entry> written = mapping.find(key.name());
+            replacement(key.form(), written.map(YamlNode.Entry::value), variable)
+                    .ifPresent(value -> {
+                        written.ifPresent(entries::remove);
+                        entries.add(new YamlNode.Entry(name(key, value.place()), value));
+                    });
         }
-        return new Yaml.Mapping(mapping.place(), entries);
+        return new YamlNode.Mapping(mapping.place(), entries);
     }
 
-    private Optional<Yaml> replacement(Schema<?> form, Optional<Yaml> written, String variable) {
+    private Optional<YamlNode> replacement(Schema<?> form, Optional<YamlNode> written, String variable) {
         return switch (form) {
             case PositionAwareSchema<?, ?> located -> replacement(located.form(), written, variable);
             case ScalarSchema<?> scalar ->
@@ -51,21 +52,21 @@ public final class EnvironmentOverlay {
                 replacement(either.brief(), written, variable).or(() -> replacement(either.full(), written, variable));
             case FixedKeyMappingSchema<?> inner -> {
                 SourcePosition place = SourcePosition.startOf(Path.of(variable));
-                Yaml below = written.orElse(new Yaml.Mapping(place, List.of()));
-                yield below instanceof Yaml.Mapping mapping
-                        ? Optional.<Yaml>of(over(mapping, inner, variable)).filter(laid -> !laid.equals(below))
+                YamlNode below = written.orElse(new YamlNode.Mapping(place, List.of()));
+                yield below instanceof YamlNode.Mapping mapping
+                        ? Optional.<YamlNode>of(over(mapping, inner, variable)).filter(laid -> !laid.equals(below))
                         : Optional.empty();
             }
             default -> Optional.empty();
         };
     }
 
-    private static Yaml.Scalar value(String text, String variable) {
-        return new Yaml.Scalar(
-                SourcePosition.startOf(Path.of(variable)), PrintableText.text(text), Yaml.Scalar.Type.ANY);
+    private static YamlNode.Scalar value(String text, String variable) {
+        return new YamlNode.Scalar(
+                SourcePosition.startOf(Path.of(variable)), PrintableText.text(text), YamlNode.Scalar.Type.ANY);
     }
 
-    private static Yaml.Scalar name(Key<?> key, SourcePosition place) {
-        return new Yaml.Scalar(place, key.name(), Yaml.Scalar.Type.TEXT);
+    private static YamlNode.Scalar name(Key<?> key, SourcePosition place) {
+        return new YamlNode.Scalar(place, key.name(), YamlNode.Scalar.Type.TEXT);
     }
 }

@@ -95,7 +95,7 @@ public final class ErrorHints {
     public static boolean isForeignPath(String text) {
         return text.startsWith("~")
                 || isOfWindows(text)
-                || Yaml.Scalar.variable(text).isPresent();
+                || YamlNode.Scalar.variable(text).isPresent();
     }
 
     private static boolean isOfWindows(String text) {

@@ -26,7 +26,7 @@ public record FixedKeyMappingSchema<T>(
         List<Key<?>> keys,
         List<List<Key<?>>> either,
         Map<String, String> refused,
-        UnaryOperator<Yaml.Mapping> prepare,
+        UnaryOperator<YamlNode.Mapping> prepare,
         Function<DecodedMapping, Optional<T>> build)
         implements Schema<T> {
 
@@ -59,17 +59,17 @@ public record FixedKeyMappingSchema<T>(
         return new FixedKeyMappingSchema<>(expected, keys, either, reasons, prepare, build);
     }
 
-    public FixedKeyMappingSchema<T> preparedBy(UnaryOperator<Yaml.Mapping> other) {
+    public FixedKeyMappingSchema<T> preparedBy(UnaryOperator<YamlNode.Mapping> other) {
         return new FixedKeyMappingSchema<>(expected, keys, either, refused, other, build);
     }
 
     @Override
-    public Optional<T> decode(Yaml value, YamlDecodeCursor where) {
-        if (!(value instanceof Yaml.Mapping written)) {
+    public Optional<T> decode(YamlNode value, YamlDecodeCursor where) {
+        if (!(value instanceof YamlNode.Mapping written)) {
             where.unexpected(value, expected);
             return Optional.empty();
         }
-        Yaml.Mapping mapping = prepare.apply(written);
+        YamlNode.Mapping mapping = prepare.apply(written);
         mapping.entries().forEach(entry -> refuseUnknown(entry.key(), where));
         keys.stream()
                 .filter(Key::required)
@@ -83,7 +83,7 @@ public record FixedKeyMappingSchema<T>(
         return build.apply(fields);
     }
 
-    private void refuseUnknown(Yaml.Scalar key, YamlDecodeCursor where) {
+    private void refuseUnknown(YamlNode.Scalar key, YamlDecodeCursor where) {
         for (Key<?> known : keys) {
             if (known.name().equals(key.text())) {
                 return;

@@ -15,11 +15,11 @@ import java.util.Optional;
  */
 public record ListSchema<T>(Schema<T> item, int least, String expected) implements Schema<List<T>> {
     @Override
-    public Optional<List<T>> decode(Yaml value, YamlDecodeCursor where) {
+    public Optional<List<T>> decode(YamlNode value, YamlDecodeCursor where) {
         if (isOne(value)) {
             return item.decode(value, where).map(List::of);
         }
-        if (!(value instanceof Yaml.Sequence sequence)) {
+        if (!(value instanceof YamlNode.Sequence sequence)) {
             where.unexpected(value, expected);
             return Optional.empty();
         }
@@ -37,11 +37,11 @@ public record ListSchema<T>(Schema<T> item, int least, String expected) implemen
      * A value without brackets counts as a list of one item, as in Compose. A text with spaces does not, because
      * several items may be meant.
      */
-    private static boolean isOne(Yaml value) {
-        return value instanceof Yaml.Mapping
-                || (value instanceof Yaml.Scalar scalar
-                        && scalar.type() != Yaml.Scalar.Type.NOTHING
-                        && scalar.type() != Yaml.Scalar.Type.VARIABLE
+    private static boolean isOne(YamlNode value) {
+        return value instanceof YamlNode.Mapping
+                || (value instanceof YamlNode.Scalar scalar
+                        && scalar.type() != YamlNode.Scalar.Type.NOTHING
+                        && scalar.type() != YamlNode.Scalar.Type.VARIABLE
                         && scalar.text().chars().noneMatch(Character::isWhitespace));
     }
 

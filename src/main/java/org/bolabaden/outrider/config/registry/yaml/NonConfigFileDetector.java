@@ -12,8 +12,8 @@ public final class NonConfigFileDetector {
     private NonConfigFileDetector() {}
 
     /** Returns whether a parsed file is unrelated: it has no key of the schema, not even a misspelt one. */
-    public static boolean is(Yaml file, FixedKeyMappingSchema<?> form) {
-        return file instanceof Yaml.Mapping mapping
+    public static boolean is(YamlNode file, FixedKeyMappingSchema<?> form) {
+        return file instanceof YamlNode.Mapping mapping
                 && !mapping.entries().isEmpty()
                 && mapping.entries().stream()
                         .map(entry -> entry.key().text())
@@ -26,10 +26,10 @@ public final class NonConfigFileDetector {
      *
      * @param file the parsed file; empty if it is not valid YAML
      */
-    public static boolean isNoPartOf(FixedKeyMappingSchema<?> form, SourceFile source, Optional<Yaml> file) {
+    public static boolean isNoPartOf(FixedKeyMappingSchema<?> form, SourceFile source, Optional<YamlNode> file) {
         List<String> names = names(form);
         if (file.isPresent()) {
-            return !(file.get() instanceof Yaml.Mapping mapping)
+            return !(file.get() instanceof YamlNode.Mapping mapping)
                     || mapping.entries().stream()
                             .noneMatch(entry -> names.contains(entry.key().text()));
         }

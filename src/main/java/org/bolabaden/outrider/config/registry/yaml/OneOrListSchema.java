@@ -11,8 +11,8 @@ import java.util.Optional;
  */
 public record OneOrListSchema<T>(ScalarSchema<T> one) implements Schema<List<T>> {
     @Override
-    public Optional<List<T>> decode(Yaml value, YamlDecodeCursor where) {
-        return value instanceof Yaml.Sequence
+    public Optional<List<T>> decode(YamlNode value, YamlDecodeCursor where) {
+        return value instanceof YamlNode.Sequence
                 ? several().decode(value, where)
                 : one.decode(value, where).map(List::of);
     }

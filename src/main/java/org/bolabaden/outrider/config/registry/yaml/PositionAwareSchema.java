@@ -13,7 +13,7 @@ import java.util.function.BiFunction;
 public record PositionAwareSchema<S, T>(
         Schema<S> form, BiFunction<ValueWithPosition<S>, YamlDecodeCursor, Optional<T>> make) implements Schema<T> {
     @Override
-    public Optional<T> decode(Yaml value, YamlDecodeCursor where) {
+    public Optional<T> decode(YamlNode value, YamlDecodeCursor where) {
         return form.decode(value, where)
                 .flatMap(written -> make.apply(new ValueWithPosition<>(written, value.place(), where.path()), where));
     }

@@ -13,10 +13,11 @@ import java.util.Optional;
  */
 public record ScalarOrMappingSchema<T>(ScalarSchema<T> brief, FixedKeyMappingSchema<T> full) implements Schema<T> {
     @Override
-    public Optional<T> decode(Yaml value, YamlDecodeCursor where) {
+    public Optional<T> decode(YamlNode value, YamlDecodeCursor where) {
         return switch (value) {
-            case Yaml.Scalar scalar when scalar.type() != Yaml.Scalar.Type.NOTHING -> brief.decode(scalar, where);
-            case Yaml.Mapping mapping -> full.decode(mapping, where);
+            case YamlNode.Scalar scalar
+            when scalar.type() != YamlNode.Scalar.Type.NOTHING -> brief.decode(scalar, where);
+            case YamlNode.Mapping mapping -> full.decode(mapping, where);
             default -> {
                 where.unexpected(value, expected());
                 yield Optional.empty();

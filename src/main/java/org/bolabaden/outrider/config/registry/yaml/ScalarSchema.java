@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import org.bolabaden.outrider.config.registry.checks.ValueLimitException;
-import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
+import org.bolabaden.outrider.config.registry.checks.ConfigValueOverLimitException;
+import org.bolabaden.outrider.config.registry.yaml.YamlNode.Scalar;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /**
@@ -102,7 +102,7 @@ public record ScalarSchema<T>(
 
     /** Decodes a scalar. Unneeded or missing quotes are accepted, because the meaning is still clear. */
     @Override
-    public Optional<T> decode(Yaml value, YamlDecodeCursor where) {
+    public Optional<T> decode(YamlNode value, YamlDecodeCursor where) {
         if (!(value instanceof Scalar scalar)
                 || scalar.type() == Scalar.Type.NOTHING
                 || scalar.type() == Scalar.Type.VARIABLE) {
@@ -115,7 +115,7 @@ public record ScalarSchema<T>(
                 refuse(scalar, where);
             }
             return decoded;
-        } catch (ValueLimitException beyond) {
+        } catch (ConfigValueOverLimitException beyond) {
             where.error(scalar.place(), String.valueOf(beyond.getMessage()));
         } catch (IllegalArgumentException invalid) {
             refuse(scalar, where);

@@ -15,7 +15,7 @@ public interface Schema<T> {
      * Decodes a value, and reports every mistake to {@code where}. After a mistake the result may be empty or partial:
      * the load has failed, and continues only to find other mistakes.
      */
-    Optional<T> decode(Yaml value, YamlDecodeCursor where);
+    Optional<T> decode(YamlNode value, YamlDecodeCursor where);
 
     /** Returns the value's JSON Schema, as a new tree each time. */
     ObjectNode schema();

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
  * @param mistakes collects what is wrong in the files
  * @param file the settings that apply to the whole file
  */
-public record YamlDecodeCursor(String path, ErrorCollector mistakes, FileDecodeSettings file) {
+public record YamlDecodeCursor(String path, ErrorCollector mistakes, YamlFileDecodeOptions file) {
     // BEGIN and END, which no key contains, mark a user-chosen key in a path. Whether the key is safe to show is
     // decided only when a mistake is reported, because most registries are valid, and large.
     private static final char BEGIN = '\u0002';
@@ -19,7 +19,7 @@ public record YamlDecodeCursor(String path, ErrorCollector mistakes, FileDecodeS
     private static final Pattern CHOSEN = Pattern.compile(BEGIN + "([^" + END + "]*)" + END);
 
     /** Creates the context for the root of a file. */
-    public YamlDecodeCursor(ErrorCollector mistakes, FileDecodeSettings file) {
+    public YamlDecodeCursor(ErrorCollector mistakes, YamlFileDecodeOptions file) {
         this("", mistakes, file);
     }
 
@@ -52,32 +52,33 @@ public record YamlDecodeCursor(String path, ErrorCollector mistakes, FileDecodeS
     }
 
     /** Reports that a value is of another kind than expected. */
-    void unexpected(Yaml value, String expected) {
-        if (value instanceof Yaml.Scalar scalar && scalar.type() == Yaml.Scalar.Type.VARIABLE) {
+    void unexpected(YamlNode value, String expected) {
+        if (value instanceof YamlNode.Scalar scalar && scalar.type() == YamlNode.Scalar.Type.VARIABLE) {
             variable(scalar, expected);
             return;
         }
         String found =
                 switch (value) {
-                    case Yaml.Scalar s when s.type() == Yaml.Scalar.Type.NOTHING -> "has no value";
+                    case YamlNode.Scalar s when s.type() == YamlNode.Scalar.Type.NOTHING -> "has no value";
                     // A value of the wrong kind may be a misplaced secret, so it is quoted only if it looks like an
                     // amount.
-                    case Yaml.Scalar s ->
+                    case YamlNode.Scalar s ->
                         ConfigExcerptRedactor.isAmount(s.text())
                                 ? s.quoted() + " is " + s.type().noun()
                                 : s.length();
-                    case Yaml.Sequence s -> "is a list";
-                    case Yaml.Mapping m -> "is a mapping";
-                    case Yaml.Refused r -> "";
+                    case YamlNode.Sequence s -> "is a list";
+                    case YamlNode.Mapping m -> "is a mapping";
+                    case YamlNode.Refused r -> "";
                 };
         if (!found.isEmpty()) {
-            String remedy = value instanceof Yaml.Scalar scalar ? ErrorHints.joined(scalar.text(), file.keys()) : "";
+            String remedy =
+                    value instanceof YamlNode.Scalar scalar ? ErrorHints.joined(scalar.text(), file.keys()) : "";
             error(value.place(), found + ", expected " + expected + (remedy.isEmpty() ? "" : "; " + remedy));
         }
     }
 
     /** Reports that a value is a variable, which Outrider does not expand. */
-    void variable(Yaml.Scalar scalar, String expected) {
+    void variable(YamlNode.Scalar scalar, String expected) {
         String name = scalar.variable().orElse("a variable");
         error(
                 scalar.place(),

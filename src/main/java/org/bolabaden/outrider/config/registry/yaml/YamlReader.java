@@ -9,7 +9,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.schema.JsonSchema;
 
 /**
- * Reads one YAML document into a {@link Yaml} tree. Whatever the bytes are, the outcome is a tree or at least one
+ * Reads one YAML document into a {@link YamlNode} tree. Whatever the bytes are, the outcome is a tree or at least one
  * mistake: size, depth, aliases, encoding and the number of documents are bounded before anything is decoded.
  *
  * @param keys tests whether a word is a key of Outrider's files, which a message may quote
@@ -22,7 +22,7 @@ public record YamlReader(ErrorCollector mistakes, Predicate<String> keys) {
     public static final int MAX_VALUES = 200_000;
 
     /** Parses the file. Returns empty after reporting why it cannot be parsed, or that it has no value at all. */
-    public Optional<Yaml> read(SourceFile file) {
+    public Optional<YamlNode> read(SourceFile file) {
         return file.text(mistakes).flatMap(text -> parse(file, text));
     }
 
@@ -41,18 +41,18 @@ public record YamlReader(ErrorCollector mistakes, Predicate<String> keys) {
     }
 
     /** Parses a text in place of the file's own. */
-    public Optional<Yaml> parse(SourceFile file, String text) {
+    public Optional<YamlNode> parse(SourceFile file, String text) {
         // Mistakes in values are collected separately, and dropped if the file turns out not to be valid YAML.
         ErrorCollector inValues = new ErrorCollector();
         try {
-            Optional<Yaml> root = new BoundedYamlParser<>(
+            Optional<YamlNode> root = new BoundedYamlParser<>(
                             text, new JsonSchema(), MAX_VALUES, new YamlTreeBuilder(file.path(), inValues))
                     .document();
             if (root.isEmpty()) {
                 mistakes.add(SourcePosition.startOf(file.path()), "the file is empty, expected a mapping");
             }
             mistakes.addAll(inValues);
-            return root.filter(tree -> !(tree instanceof Yaml.Refused));
+            return root.filter(tree -> !(tree instanceof YamlNode.Refused));
         } catch (BoundedYamlParser.RefusedException refused) {
             mistakes.add(place(file, refused.getProblemMark()), refused.getProblem());
         } catch (MarkedYamlEngineException malformed) {

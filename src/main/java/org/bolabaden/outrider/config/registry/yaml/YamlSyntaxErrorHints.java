@@ -112,7 +112,7 @@ record YamlSyntaxErrorHints(
     }
 
     private Optional<String> variable() {
-        return Yaml.Scalar.variable(line())
+        return YamlNode.Scalar.variable(line())
                 .map(
                         name -> name
                                 + " is not expanded, expected the value itself; substitute variables first, with envsubst for example");

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
-import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
@@ -46,7 +46,7 @@ public record AdvertisedRoute(
         Map<EntryPointScheme, AdvertisedRouter> variants,
         Instant since,
         Optional<Instant> gone,
-        ReplicaMode copies) {
+        ReplicaTrafficPolicy copies) {
 
     public AdvertisedRoute {
         if (variants.isEmpty()) {
@@ -84,7 +84,7 @@ public record AdvertisedRoute(
                 variants,
                 since,
                 gone,
-                ReplicaMode.UNSAID);
+                ReplicaTrafficPolicy.UNSAID);
     }
 
     /**
@@ -120,10 +120,10 @@ public record AdvertisedRoute(
      * Returns the route's guards: its address list, its login or similar middleware, and whether it depends on the
      * visitor's address.
      */
-    public Claim.Guard protection() {
+    public HostOrPortClaim.Guard protection() {
         boolean byAddress = variants.values().stream()
-                .anyMatch(variant -> variant.needs().level() != NonProxyProtocolHopConditions.Level.NOTHING);
-        return new Claim.Guard(
+                .anyMatch(variant -> variant.needs().level() != XForwardedForHopRequirements.Level.NOTHING);
+        return new HostOrPortClaim.Guard(
                 allowed(), guard, byAddress, variant(mainScheme()).orElseThrow().guards());
     }
 
@@ -166,7 +166,7 @@ public record AdvertisedRoute(
 
     /**
      * Returns this route with what must survive from the previous reading of Traefik: when it was first seen, and
-     * whether it may keep the hop by headers after an upgrade ({@link NonProxyProtocolHopConditions#excused}).
+     * whether it may keep the hop by headers after an upgrade ({@link XForwardedForHopRequirements#excused}).
      */
     AdvertisedRoute after(AdvertisedRoute known) {
         Map<EntryPointScheme, AdvertisedRouter> next = new EnumMap<>(variants);
@@ -205,7 +205,7 @@ public record AdvertisedRoute(
         return with(Map.of(scheme, variant(scheme).orElseThrow()), since, gone);
     }
 
-    public AdvertisedRoute with(ReplicaMode said) {
+    public AdvertisedRoute with(ReplicaTrafficPolicy said) {
         return new AdvertisedRoute(
                 router, service, port, rule, host, whole, path, guard, http2, sticky, variants, since, gone, said);
     }

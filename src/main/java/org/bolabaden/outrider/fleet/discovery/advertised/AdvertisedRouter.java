@@ -18,18 +18,18 @@ public record AdvertisedRouter(
         int priority,
         int highest,
         String tlsOptions,
-        NonProxyProtocolHopConditions needs,
+        XForwardedForHopRequirements needs,
         boolean beforeRedirect,
         List<AccessMiddleware> guards) {
     public AdvertisedRouter {
         guards = guards.stream().sorted().toList();
     }
 
-    public AdvertisedRouter(int priority, int highest, String tlsOptions, NonProxyProtocolHopConditions needs) {
+    public AdvertisedRouter(int priority, int highest, String tlsOptions, XForwardedForHopRequirements needs) {
         this(priority, highest, tlsOptions, needs, false, List.of());
     }
 
-    AdvertisedRouter with(NonProxyProtocolHopConditions other, int otherHighest) {
+    AdvertisedRouter with(XForwardedForHopRequirements other, int otherHighest) {
         return new AdvertisedRouter(priority, otherHighest, tlsOptions, other, beforeRedirect, guards);
     }
 

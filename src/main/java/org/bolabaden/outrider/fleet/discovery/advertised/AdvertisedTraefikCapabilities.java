@@ -31,7 +31,7 @@ public record AdvertisedTraefikCapabilities(
         Map<EntryPointScheme, OfEntryPoint> entryPoints,
         NodeLinkReport links,
         Optional<NodeToNodeRequestSecret> mark,
-        WildcardHostRoutingGaps patterns,
+        UnsharedOrUnservedWildcardHosts patterns,
         EntryPointSummary summary) {
 
     public AdvertisedTraefikCapabilities {
@@ -58,7 +58,7 @@ public record AdvertisedTraefikCapabilities(
                 entryPoints,
                 links,
                 Optional.empty(),
-                WildcardHostRoutingGaps.NONE,
+                UnsharedOrUnservedWildcardHosts.NONE,
                 EntryPointSummary.UNKNOWN);
     }
 
@@ -72,7 +72,7 @@ public record AdvertisedTraefikCapabilities(
                 provable, quiet, carries, wide, tlsOptions, entryPoints, links, Optional.of(own), patterns, summary);
     }
 
-    public AdvertisedTraefikCapabilities with(WildcardHostRoutingGaps found) {
+    public AdvertisedTraefikCapabilities with(UnsharedOrUnservedWildcardHosts found) {
         return new AdvertisedTraefikCapabilities(
                 provable, quiet, carries, wide, tlsOptions, entryPoints, links, mark, found, summary);
     }

@@ -111,7 +111,8 @@ final class AdvertisedTraefikCapabilitiesJson {
                 entryPoints,
                 links(from),
                 NodeToNodeRequestSecret.parse(from.path("mark").asText()),
-                new WildcardHostRoutingGaps(hosts(from.path("unlisted_patterns")), hosts(from.path("unserved_hosts"))),
+                new UnsharedOrUnservedWildcardHosts(
+                        hosts(from.path("unlisted_patterns")), hosts(from.path("unserved_hosts"))),
                 summary(from.path("summary"))));
     }
 

@@ -75,7 +75,7 @@ public record MissingRouteGracePeriod(Set<String> once, Map<String, Instant> emp
     /**
      * Returns the key under which an earlier release saved this route, or else its present key. That release prefixed
      * some router names with their entry point. Finding the old key lets the route keep its age and its
-     * {@link NonProxyProtocolHopConditions#excused} flags across an upgrade.
+     * {@link XForwardedForHopRequirements#excused} flags across an upgrade.
      */
     private static String formerKey(AdvertisedRoute route, List<AdvertisedRoute> last, List<AdvertisedRoute> found) {
         return last.stream()

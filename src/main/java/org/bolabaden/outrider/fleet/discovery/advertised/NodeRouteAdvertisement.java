@@ -99,7 +99,7 @@ public record NodeRouteAdvertisement(
         return facts.flatMap(AdvertisedTraefikCapabilities::mark);
     }
 
-    public NodeRouteAdvertisement with(WildcardHostRoutingGaps found) {
+    public NodeRouteAdvertisement with(UnsharedOrUnservedWildcardHosts found) {
         return new NodeRouteAdvertisement(
                 edge,
                 plainEdge,
@@ -112,8 +112,8 @@ public record NodeRouteAdvertisement(
                 passed);
     }
 
-    public WildcardHostRoutingGaps patterns() {
-        return facts.map(AdvertisedTraefikCapabilities::patterns).orElse(WildcardHostRoutingGaps.NONE);
+    public UnsharedOrUnservedWildcardHosts patterns() {
+        return facts.map(AdvertisedTraefikCapabilities::patterns).orElse(UnsharedOrUnservedWildcardHosts.NONE);
     }
 
     /** Returns the routers that take hosts which they do not name, shared or not. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughJson;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughAdvertisementJson;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
@@ -48,7 +48,7 @@ public final class NodeRouteAdvertisementJson {
         offers.home().forEach(router -> write(router, home.addObject()));
         offers.facts().ifPresent(facts -> AdvertisedTraefikCapabilitiesJson.write(facts, into.putObject("facts")));
         if (!offers.passed().equals(PassthroughAdvertisement.NONE)) {
-            PassthroughJson.write(offers.passed(), into.putObject("passed"));
+            PassthroughAdvertisementJson.write(offers.passed(), into.putObject("passed"));
         }
     }
 
@@ -96,7 +96,7 @@ public final class NodeRouteAdvertisementJson {
                                         from.path("read_timeout_seconds").asInt()))
                                 .filter(Duration::isPositive),
                         AdvertisedTraefikCapabilitiesJson.read(from.path("facts")),
-                        PassthroughJson.read(from.path("passed"))));
+                        PassthroughAdvertisementJson.read(from.path("passed"))));
     }
 
     private static NodeRouteAdvertisement.HomeRouter home(JsonNode from) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
 import org.bolabaden.outrider.support.files.UnknownJsonKeys;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
  * Writes and reads an {@link AdvertisedRoute} as JSON. The flat fields are for the release that knows only the hop by
- * headers. {@code legs} repeats them for each scheme, with its {@link NonProxyProtocolHopConditions}.
+ * headers. {@code legs} repeats them for each scheme, with its {@link XForwardedForHopRequirements}.
  */
 public final class RouteJson {
     private static final int LONGEST_CAUSE = 2_000;
@@ -92,7 +92,7 @@ public final class RouteJson {
      * of routes.
      */
     private static void write(AdvertisedRouter variant, ObjectNode into) {
-        NonProxyProtocolHopConditions needs = variant.needs();
+        XForwardedForHopRequirements needs = variant.needs();
         into.put("priority", variant.priority());
         if (variant.highest() != variant.priority()) {
             into.put("highest", variant.highest());
@@ -100,7 +100,7 @@ public final class RouteJson {
         if (!variant.tlsOptions().isEmpty()) {
             into.put("tls_options", variant.tlsOptions());
         }
-        if (!needs.equals(NonProxyProtocolHopConditions.NONE)) {
+        if (!needs.equals(XForwardedForHopRequirements.NONE)) {
             into.put("needs", needs.level().name().toLowerCase(Locale.ROOT))
                     .put("door", needs.exactEntryPoint())
                     .put("cause", needs.cause())
@@ -132,7 +132,7 @@ public final class RouteJson {
                     from.has("gone")
                             ? Optional.of(Instant.parse(from.path("gone").asText()))
                             : Optional.empty());
-            return Optional.of(route.with(ReplicaMode.reported(
+            return Optional.of(route.with(ReplicaTrafficPolicy.reported(
                             from.path("notes").path("copies").asText())))
                     .filter(AdvertisedRouteValidator::canBe);
         } catch (IllegalArgumentException | DateTimeException nonsense) {
@@ -164,7 +164,7 @@ public final class RouteJson {
                                 priority,
                                 priority,
                                 "",
-                                NonProxyProtocolHopConditions.unjudged(
+                                XForwardedForHopRequirements.unjudged(
                                         NodeRouteAdvertisementJson.texts(route.path("allowed")))));
             }
         }
@@ -202,7 +202,7 @@ public final class RouteJson {
         return unknown.isEmpty()
                 ? variant
                 : variant.with(
-                        NonProxyProtocolHopConditions.of(NonProxyProtocolHopConditions.Level.UNKNOWN, cause, true)
+                        XForwardedForHopRequirements.of(XForwardedForHopRequirements.Level.UNKNOWN, cause, true)
                                 .allowing(variant.needs().allowed()),
                         variant.highest());
     }
@@ -213,7 +213,7 @@ public final class RouteJson {
                 priority,
                 from.path("highest").asInt(priority),
                 from.path("tls_options").asText(),
-                new NonProxyProtocolHopConditions(
+                new XForwardedForHopRequirements(
                         level(from.path("needs").asText("nothing")),
                         NodeRouteAdvertisementJson.texts(from.path("allowed")),
                         NodeRouteAdvertisementJson.texts(from.path("repeated")),
@@ -227,12 +227,12 @@ public final class RouteJson {
      * Parses how a route depends on the visitor's address. An unknown word from a later release gives {@code UNKNOWN},
      * for which no hop is safe.
      */
-    private static NonProxyProtocolHopConditions.Level level(String word) {
+    private static XForwardedForHopRequirements.Level level(String word) {
         return switch (word) {
-            case "nothing" -> NonProxyProtocolHopConditions.Level.NOTHING;
-            case "forwarded" -> NonProxyProtocolHopConditions.Level.FORWARDED;
-            case "address" -> NonProxyProtocolHopConditions.Level.ADDRESS;
-            default -> NonProxyProtocolHopConditions.Level.UNKNOWN;
+            case "nothing" -> XForwardedForHopRequirements.Level.NOTHING;
+            case "forwarded" -> XForwardedForHopRequirements.Level.FORWARDED;
+            case "address" -> XForwardedForHopRequirements.Level.ADDRESS;
+            default -> XForwardedForHopRequirements.Level.UNKNOWN;
         };
     }
 }

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.fleet.traefik.NodeConnectivityTestRouters;
 
 /**
@@ -27,10 +27,11 @@ public record TlsHelloProbe(Optional<String> serverName, Duration connectTimeout
                 Collections.min(List.of(answerTimeout, other.answerTimeout)));
     }
 
-    Check check(Duration interval) {
+    HealthCheckDefinition check(Duration interval) {
         byte[] hello = ProxyResponseProbe.hello(serverName.orElse(NodeConnectivityTestRouters.SOURCE));
-        return new Check.Tcp(
-                new Check.Common(new Check.Schedule(interval, connectTimeout).patient(answerTimeout)),
+        return new HealthCheckDefinition.Tcp(
+                new HealthCheckDefinition.Common(
+                        new HealthCheckDefinition.Schedule(interval, connectTimeout).patient(answerTimeout)),
                 Optional.of(new EscapedBytes(new String(hello, StandardCharsets.ISO_8859_1))),
                 Optional.empty(),
                 Optional.empty());

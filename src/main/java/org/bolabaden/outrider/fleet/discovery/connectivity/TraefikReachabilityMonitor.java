@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.probe.FailureReason;
@@ -48,8 +48,8 @@ public final class TraefikReachabilityMonitor {
     // The followers set the pace. This interval holds only after a check that no follower has seen.
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     // The check is patient because the probe engine asks only for those whether they may be skipped.
-    private static final Check CONNECTION =
-            new Check.Tcp(new Check.Schedule(INTERVAL, ConnectOutcome.TIMEOUT).patient(Duration.ZERO));
+    private static final HealthCheckDefinition CONNECTION = new HealthCheckDefinition.Tcp(
+            new HealthCheckDefinition.Schedule(INTERVAL, ConnectOutcome.TIMEOUT).patient(Duration.ZERO));
     // A connection is due this long after the greeting of the same beat, which by then has passed unless the edge is
     // far away.
     private static final Duration AFTER_GREETING = Duration.ofMillis(100);
@@ -112,13 +112,13 @@ public final class TraefikReachabilityMonitor {
                 .beside(
                         CONNECTIONS,
                         connected.stream()
-                                .map(edge -> ProbeTargetBackendFactory.of(CONNECTIONS, edge, CONNECTION))
+                                .map(edge -> SyntheticProbeBackendFactory.of(CONNECTIONS, edge, CONNECTION))
                                 .toList());
         engine.get()
                 .beside(
                         GREETINGS,
                         greeted.entrySet().stream()
-                                .map(edge -> ProbeTargetBackendFactory.of(
+                                .map(edge -> SyntheticProbeBackendFactory.of(
                                         GREETINGS,
                                         edge.getKey(),
                                         edge.getValue().check(INTERVAL)))
@@ -206,9 +206,10 @@ public final class TraefikReachabilityMonitor {
         if (usual == null || !awaited.add(edge)) {
             return;
         }
-        Check patient = new TlsHelloProbe(usual.serverName(), usual.connectTimeout(), LONGEST_ANSWER).check(INTERVAL);
+        HealthCheckDefinition patient =
+                new TlsHelloProbe(usual.serverName(), usual.connectTimeout(), LONGEST_ANSWER).check(INTERVAL);
         var _ = engine.get()
-                .probeOnce(ProbeTargetBackendFactory.of(PATIENT_GREETINGS, edge, patient))
+                .probeOnce(SyntheticProbeBackendFactory.of(PATIENT_GREETINGS, edge, patient))
                 .whenComplete((result, _) -> {
                     awaited.remove(edge);
                     if (result != null && result.passed()) {

@@ -45,7 +45,7 @@ public sealed interface AcmeChallengeRelayStatus {
      * @param traefik the settings of this node's Traefik; empty if it was never read
      */
     static AcmeChallengeRelayStatus of(
-            NodeSettings settings, Optional<TraefikForwardingAdvice> traefik, ForwardingMethodSelector fleet) {
+            NodeSettings settings, Optional<TraefikForwardingAdvice> traefik, HopProtocolSelector fleet) {
         if (traefik.isEmpty() || fleet.own().isEmpty()) {
             return new Undecided();
         }

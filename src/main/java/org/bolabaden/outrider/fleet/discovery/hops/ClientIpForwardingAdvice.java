@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
+import org.bolabaden.outrider.fleet.discovery.advertised.XForwardedForHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.localroutes.ForwardingSensitiveTraefikSettings;
 import org.bolabaden.outrider.fleet.discovery.localroutes.HopWithoutProxyProtocolPolicy;
@@ -17,7 +17,7 @@ import org.bolabaden.outrider.fleet.discovery.localroutes.HopWithoutProxyProtoco
  * Explains what the hop by headers changes for this node's own containers, and what keeps this node from using the
  * PROXY hop. Pure.
  */
-public record ClientIpForwardingAdvice(ForwardingMethodSelector fleet) {
+public record ClientIpForwardingAdvice(HopProtocolSelector fleet) {
 
     /** Returns the advice on hops for {@code lint}: one line for each finding, with the setting to add. */
     Stream<String> lines(ForwardingSensitiveTraefikSettings edge) {
@@ -83,9 +83,9 @@ public record ClientIpForwardingAdvice(ForwardingMethodSelector fleet) {
     /**
      * Returns true if a route with these conditions needs the PROXY hop while some peer still uses the hop by headers.
      */
-    private boolean needsProxy(EntryPointScheme scheme, NonProxyProtocolHopConditions needs) {
+    private boolean needsProxy(EntryPointScheme scheme, XForwardedForHopRequirements needs) {
         return comesByHeaders(scheme)
-                && (needs.level() == NonProxyProtocolHopConditions.Level.ADDRESS
+                && (needs.level() == XForwardedForHopRequirements.Level.ADDRESS
                         || fleet.entryPoints()
                                 .filter(entryPoint -> entryPoint.scheme() == scheme)
                                 .anyMatch(entryPoint -> !fleet.settingsOf(entryPoint)

@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
  * WebSockets of a {@code one-at-a-time} container take it too, so that HAProxy can end them. It is proven like the hop to another node.
  * A busy copy's visitors come back by it, or by headers. Pure.
  */
-public record HaproxyToLocalTraefikHop(ForwardingMethodSelector hops) {
+public record HaproxyToLocalTraefikHop(HopProtocolSelector hops) {
 
     /** Returns this node's entry points that have such a route, and are known to take the PROXY protocol from this node. */
     public List<NodeForwardingConfig.Target> targets() {
@@ -37,9 +37,9 @@ public record HaproxyToLocalTraefikHop(ForwardingMethodSelector hops) {
      * Returns this node's entry point as one more owner of a route, to be reached by the same kind of hop as the others. It is empty
      * unless the applications at all of them are then told the visitor's address.
      */
-    public Optional<NodeForwardingConfig.Target> besideOwners(RouteForwardingPlan variant) {
+    public Optional<NodeForwardingConfig.Target> besideOwners(ForwardingRouterSettings variant) {
         NodeEntryPoint own = new NodeEntryPoint(hops.self(), variant.scheme());
-        if (variant.hopKind() != RouteForwardingPlan.HopKind.HEADERS) {
+        if (variant.hopKind() != ForwardingRouterSettings.HopKind.HEADERS) {
             return hops.targetsAmong(Stream.of(own)).stream().findFirst();
         }
         boolean told = Stream.concat(Stream.of(hops.self()), variant.edges().keySet().stream())

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.connectivity.BrokenLinkDetector;
+import org.bolabaden.outrider.fleet.discovery.connectivity.BrokenPeerLinkDetector;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HaproxyForwardingProber;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
@@ -18,15 +18,15 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.PeerEntryPointProber;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Says what this node has to test and to watch of its hops. Pure. */
-record HopProbeTargets(ForwardingMethodSelector choices) {
-    /** Describes the other nodes for the {@link BrokenLinkDetector}. */
-    Map<NodeName, BrokenLinkDetector.Other> linked() {
-        Map<NodeName, BrokenLinkDetector.Other> others = new TreeMap<>();
+record HopProbeTargets(HopProtocolSelector choices) {
+    /** Describes the other nodes for the {@link BrokenPeerLinkDetector}. */
+    Map<NodeName, BrokenPeerLinkDetector.Other> linked() {
+        Map<NodeName, BrokenPeerLinkDetector.Other> others = new TreeMap<>();
         choices.offers()
                 .forEach((node, nodeOffers) -> choices.resolved(Endpoint.of(nodeOffers.edge()))
                         .ifPresent(edge -> others.put(
                                 node,
-                                new BrokenLinkDetector.Other(
+                                new BrokenPeerLinkDetector.Other(
                                         edge,
                                         nodeOffers.facts().map(AdvertisedTraefikCapabilities::links),
                                         choices.known()

@@ -126,8 +126,8 @@ final class HopProber implements AutoCloseable {
         publish(new HopProbeSnapshot(
                 key, resolved, known.results(), known.listener(), known.through(), known.faults()));
         Requests asked = questions.of(List.of(now, offersByNode, known), () -> {
-            HopProbeTargets all = new HopProbeTargets(
-                    ForwardingMethodSelector.of(now.settings(), now.registry(), offersByNode, known));
+            HopProbeTargets all =
+                    new HopProbeTargets(HopProtocolSelector.of(now.settings(), now.registry(), offersByNode, known));
             return new Requests(all, all.ownerQuestions());
         });
         Map<NodeEntryPoint, HopProbeResult> results = owners.run(asked.ofOwners());

@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
+import org.bolabaden.outrider.fleet.discovery.advertised.XForwardedForHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.localroutes.HopWithoutProxyProtocolPolicy;
 
 /** Says why a route cannot take the hop by headers or the PROXY hop, and what would mend that. Pure. */
-public record HopUnavailableReasons(ForwardingMethodSelector choices) {
+public record HopUnavailableReasons(HopProtocolSelector choices) {
     private static final String END_MASQUERADING =
             "let connections from the other nodes reach Traefik's port directly, with no MASQUERADE rule and no docker-proxy between"
                     + " (docs/own-proxies.md#masquerading); never trust the gateway's address, since outside clients can have it too";
@@ -20,7 +20,7 @@ public record HopUnavailableReasons(ForwardingMethodSelector choices) {
      * Returns why the hop by headers to another node's entry point does not meet a route's conditions, with the
      * remedies; empty if it does.
      */
-    public Optional<String> whyNotByHeaders(NodeEntryPoint entryPoint, NonProxyProtocolHopConditions needs) {
+    public Optional<String> whyNotByHeaders(NodeEntryPoint entryPoint, XForwardedForHopRequirements needs) {
         if (needs.exactEntryPoint()
                 && choices.proof(entryPoint)
                         .filter(HopProbeResult::atEntryPoint)
@@ -39,12 +39,12 @@ public record HopUnavailableReasons(ForwardingMethodSelector choices) {
                 + whyNoProxy(choices.entered(entryPoint));
     }
 
-    private Optional<String> unmet(NodeEntryPoint entryPoint, NonProxyProtocolHopConditions needs) {
+    private Optional<String> unmet(NodeEntryPoint entryPoint, XForwardedForHopRequirements needs) {
         AdvertisedTraefikCapabilities.OfEntryPoint here = choices.ownSettings(entryPoint.scheme());
         if (needs.excused()) {
             return Optional.empty();
         }
-        if (needs.level() == NonProxyProtocolHopConditions.Level.ADDRESS) {
+        if (needs.level() == XForwardedForHopRequirements.Level.ADDRESS) {
             return Optional.of(needs.cause());
         }
         if (!here.guards().containsAll(needs.repeated())) {
@@ -52,7 +52,7 @@ public record HopUnavailableReasons(ForwardingMethodSelector choices) {
                     + " has a middleware that may depend on the client's address,"
                     + " and this node's entry point does not have the same middleware");
         }
-        return needs.level() == NonProxyProtocolHopConditions.Level.FORWARDED
+        return needs.level() == XForwardedForHopRequirements.Level.FORWARDED
                 ? untrusted(entryPoint, here).map(why -> needs.cause() + ", but " + why)
                 : Optional.empty();
     }

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.localroutes.TraefikForwardingSettingsReader;
 import org.bolabaden.outrider.fleet.traefik.PlannedRouterCaAndDrainFiles;
-import org.bolabaden.outrider.support.files.FileChangeStamp;
+import org.bolabaden.outrider.support.files.FileAttributesFingerprint;
 import org.bolabaden.outrider.support.files.FileContent;
 
 /**
@@ -38,7 +38,7 @@ public final class NodeCaCertificates {
             return "";
         }
         try {
-            List<Object> now = List.of(file.get(), FileChangeStamp.of(file.get()));
+            List<Object> now = List.of(file.get(), FileAttributesFingerprint.of(file.get()));
             if (!now.equals(stamp)) {
                 text = CERTIFICATE
                         .matcher(FileContent.of(file.get()).text())

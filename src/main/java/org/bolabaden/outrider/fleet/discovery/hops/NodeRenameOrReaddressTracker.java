@@ -32,7 +32,7 @@ import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
  * @param renamed the new name of each node that still gets requests under its former one
  */
 public record NodeRenameOrReaddressTracker(
-        Map<NodeName, NodeConnectivity> reaches,
+        Map<NodeName, PeerTraefikReachability> reaches,
         Map<NodeName, Instant> held,
         Map<NodeName, Instant> left,
         Map<NodeName, NodeRouteAdvertisement> offers,
@@ -80,8 +80,8 @@ public record NodeRenameOrReaddressTracker(
     }
 
     private final class Step {
-        private final Map<NodeName, NodeConnectivity> present = new TreeMap<>();
-        private final Map<NodeName, NodeConnectivity> nextReaches = new TreeMap<>();
+        private final Map<NodeName, PeerTraefikReachability> present = new TreeMap<>();
+        private final Map<NodeName, PeerTraefikReachability> nextReaches = new TreeMap<>();
         private final Map<NodeName, Instant> nextHeld = new HashMap<>();
         private final Map<NodeName, Instant> nextLeft = new HashMap<>();
         private final Map<NodeName, NodeName> names = new HashMap<>();
@@ -91,21 +91,21 @@ public record NodeRenameOrReaddressTracker(
         private HopProbeSnapshot nextHops;
 
         Step(Configuration files, Map<NodeName, NodeRouteAdvertisement> said, HopProbeSnapshot proven, Instant now) {
-            ForwardingMethodSelector choices =
-                    ForwardingMethodSelector.of(files.settings(), files.registry(), said, proven);
+            HopProtocolSelector choices = HopProtocolSelector.of(files.settings(), files.registry(), said, proven);
             this.peers = choices.nodes();
             this.words = new TreeMap<>(said);
             this.nextHops = proven;
             this.now = now;
             choices.offers()
-                    .forEach((node, nodeOffers) -> present.put(node, NodeConnectivity.of(node, nodeOffers, proven)));
+                    .forEach((node, nodeOffers) ->
+                            present.put(node, PeerTraefikReachability.of(node, nodeOffers, proven)));
             present.keySet().retainAll(peers.peers().keySet());
             nextReaches.putAll(present);
         }
 
-        void ofPeer(NodeConnectivity old) {
+        void ofPeer(PeerTraefikReachability old) {
             NodeName node = old.node();
-            Optional<NodeConnectivity> fresh = Optional.ofNullable(present.get(node));
+            Optional<PeerTraefikReachability> fresh = Optional.ofNullable(present.get(node));
             if (fresh.filter(old::leadsToTheSamePlaceAs).isPresent()) {
                 nextReaches.put(node, fresh.get().orProvenAs(old));
             } else if (words.containsKey(node)
@@ -121,7 +121,7 @@ public record NodeRenameOrReaddressTracker(
          * Finds the new name of a renamed node: the peer that now has its address. A peer that was already known before
          * the renaming is a different node.
          */
-        Optional<NodeName> successor(NodeConnectivity old) {
+        Optional<NodeName> successor(PeerTraefikReachability old) {
             Set<NodeName> earlier =
                     held.containsKey(old.node()) || left.containsKey(old.node()) ? Set.of() : reaches.keySet();
             return peers.peers().entrySet().stream()
@@ -135,16 +135,16 @@ public record NodeRenameOrReaddressTracker(
          * Keeps a renamed node reachable under its former name. Until it reports under its new name, its last routes
          * stay valid, like those of any silent node.
          */
-        void ofRenamed(NodeConnectivity old, NodeName name) {
+        void ofRenamed(PeerTraefikReachability old, NodeName name) {
             NodeName former = old.node();
-            Optional<NodeConnectivity> fresh = Optional.ofNullable(present.get(name));
+            Optional<PeerTraefikReachability> fresh = Optional.ofNullable(present.get(name));
             boolean done = left.containsKey(former)
                     || fresh.filter(reach -> reach.canReplace(old) || isOver(held, former, LONGEST_HOLD))
                             .isPresent();
             if (!done) {
                 nextHeld.put(former, held.getOrDefault(former, now));
                 names.put(former, name);
-                keep(old, old.carrying(fresh.map(NodeConnectivity::said).orElse(old.said())));
+                keep(old, old.carrying(fresh.map(PeerTraefikReachability::said).orElse(old.said())));
                 words.computeIfPresent(name, (_, nodeOffers) -> nodeOffers.withoutRoutes());
             } else if (!isOver(left, former, OVERLAP)) {
                 nextLeft.put(former, left.getOrDefault(former, now));
@@ -152,10 +152,10 @@ public record NodeRenameOrReaddressTracker(
             }
         }
 
-        private void keep(NodeConnectivity old, NodeRouteAdvertisement nodeOffers) {
+        private void keep(PeerTraefikReachability old, NodeRouteAdvertisement nodeOffers) {
             nextReaches.put(
                     old.node(),
-                    new NodeConnectivity(old.node(), nodeOffers, old.addresses(), old.results(), old.through()));
+                    new PeerTraefikReachability(old.node(), nodeOffers, old.addresses(), old.results(), old.through()));
             words.put(old.node(), nodeOffers);
             nextHops = old.in(nextHops);
         }

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.connectivity.BrokenLinkDetector;
+import org.bolabaden.outrider.fleet.discovery.connectivity.BrokenPeerLinkDetector;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
@@ -26,12 +26,12 @@ import org.jspecify.annotations.Nullable;
 public final class PeerConnectivityMonitor implements AutoCloseable {
     private final TraefikReachabilityMonitor edges;
     private final HopProber hops;
-    private final BrokenLinkDetector watch;
+    private final BrokenPeerLinkDetector watch;
     private final DeadNodeDetector dead;
     private final EventSink events;
     private final FaultTracker<NodeName> slow = new FaultTracker<>();
 
-    private @Nullable ForwardingMethodSelector followed;
+    private @Nullable HopProtocolSelector followed;
 
     /**
      * The missing links and the dead nodes that an earlier process knew.
@@ -58,7 +58,7 @@ public final class PeerConnectivityMonitor implements AutoCloseable {
         this.edges = edges;
         this.events = events;
         this.hops = new HopProber(files, offers, stateDirectory, restored.key(), edges, changed, events);
-        this.watch = new BrokenLinkDetector(restored.links(), edges, changed);
+        this.watch = new BrokenPeerLinkDetector(restored.links(), edges, changed);
         this.dead = new DeadNodeDetector(restored.dead(), edges, clock, changed);
     }
 
@@ -86,7 +86,7 @@ public final class PeerConnectivityMonitor implements AutoCloseable {
      * @param targets the address at which each other node shows that it is alive
      */
     public void follow(
-            ForwardingMethodSelector fleet,
+            HopProtocolSelector fleet,
             RespondingAndSilentPeers contact,
             Map<NodeName, NodeLivenessProbeTarget> targets) {
         dead.follow(contact, targets);

@@ -28,7 +28,7 @@ public record TraefikForwardingAdvice(
             Pattern.compile(".+[.](home[.]arpa|internal|local|localdomain|lan|home|corp|intranet|private)");
 
     /** Returns one line for each piece of advice. A node without peers gets none. */
-    public List<String> lines(ForwardingMethodSelector fleet, DiscoveryRules rules) {
+    public List<String> lines(HopProtocolSelector fleet, DiscoveryRules rules) {
         if (fleet.nodes().peers().isEmpty()) {
             return List.of();
         }
@@ -60,7 +60,7 @@ public record TraefikForwardingAdvice(
         return lines.stream();
     }
 
-    private Stream<String> uploads(ForwardingMethodSelector fleet) {
+    private Stream<String> uploads(HopProtocolSelector fleet) {
         return edge.readTimeout().stream()
                 .flatMap(own -> fleet.offers().entrySet().stream()
                         .filter(one -> !one.getValue().routes().isEmpty()
@@ -78,7 +78,7 @@ public record TraefikForwardingAdvice(
                                         .toSeconds() + "s, as on that node"));
     }
 
-    private static Stream<String> encodedCharacters(ForwardingMethodSelector fleet) {
+    private static Stream<String> encodedCharacters(HopProtocolSelector fleet) {
         return fleet.entryPoints()
                 .filter(entryPoint -> fleet.hasRoutes(entryPoint.node(), entryPoint.scheme()))
                 .flatMap(entryPoint -> {
@@ -103,7 +103,7 @@ public record TraefikForwardingAdvice(
      * Warns of private names on every node: the owner may never have needed a login, and it is the public node that
      * exposes the name.
      */
-    private static Stream<String> privateNames(ForwardingMethodSelector fleet, DiscoveryRules rules) {
+    private static Stream<String> privateNames(HopProtocolSelector fleet, DiscoveryRules rules) {
         return fleet.offers().values().stream()
                 .flatMap(said -> said.routes().stream())
                 .filter(route -> route.gone().isEmpty() && route.allowed().isEmpty())

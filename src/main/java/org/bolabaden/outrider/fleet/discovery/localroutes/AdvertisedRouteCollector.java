@@ -19,9 +19,9 @@ import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouteValidato
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
-import org.bolabaden.outrider.fleet.discovery.advertised.WildcardHostRoutingGaps;
+import org.bolabaden.outrider.fleet.discovery.advertised.UnsharedOrUnservedWildcardHosts;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.XForwardedForHopRequirements;
 import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
@@ -38,7 +38,7 @@ final class AdvertisedRouteCollector {
     private final LocalOnlyRouterReasons local;
     private final HostPatternAdvertisingRules patterns;
     private final TraefikEntryPointNames names;
-    private final List<EntryPointRouters> entryPoints;
+    private final List<RouterForwardingConditions> entryPoints;
     private final Instant now;
     private final Map<String, AdvertisedRoute> offered = new LinkedHashMap<>();
     private final List<LocalOnlyRouter> home = new ArrayList<>();
@@ -49,7 +49,7 @@ final class AdvertisedRouteCollector {
     AdvertisedRouteCollector(
             HostPatternAdvertisingRules patterns,
             TraefikEntryPointNames names,
-            List<EntryPointRouters> entryPoints,
+            List<RouterForwardingConditions> entryPoints,
             Instant now) {
         this.local = patterns.local();
         this.patterns = patterns;
@@ -76,15 +76,16 @@ final class AdvertisedRouteCollector {
                 roots.stream().filter(router -> entryPoint(router).isPresent()).toList();
         forVisitors.forEach(this::judge);
         judgeOthers(roots.stream().filter(router -> entryPoint(router).isEmpty()), forVisitors);
-        List<WildcardRouter> wide =
-                entryPoints.stream().flatMap(EntryPointRouters::wideRouters).toList();
+        List<WildcardRouter> wide = entryPoints.stream()
+                .flatMap(RouterForwardingConditions::wideRouters)
+                .toList();
         return new RouterAdvertisingRules.Judged(
                 offered.values().stream().map(this::withRedirect).toList(),
                 home,
                 closed,
                 containers,
                 wide,
-                new WildcardHostRoutingGaps(List.copyOf(unlisted), patterns.disabled(roots)));
+                new UnsharedOrUnservedWildcardHosts(List.copyOf(unlisted), patterns.disabled(roots)));
     }
 
     /**
@@ -116,7 +117,7 @@ final class AdvertisedRouteCollector {
                     whole.get());
             return;
         }
-        EntryPointRouters entryPoint = entryPoint(router).orElseThrow();
+        RouterForwardingConditions entryPoint = entryPoint(router).orElseThrow();
         Set<String> hosts = new TreeSet<>(hosts(router));
         List<HostNameOrWildcard> shared = HostPatternAdvertisingRules.of(router).stream()
                 .filter(pattern -> judge(router, pattern, entryPoint))
@@ -131,7 +132,7 @@ final class AdvertisedRouteCollector {
     }
 
     /** Offers a router's pattern or keeps it, and returns true if it is offered. */
-    private boolean judge(Router router, HostNameOrWildcard pattern, EntryPointRouters entryPoint) {
+    private boolean judge(Router router, HostNameOrWildcard pattern, RouterForwardingConditions entryPoint) {
         Optional<String> obstacle =
                 patterns.obstacle(router, pattern, entryPoint.visitors()).or(() -> ofRule(router, pattern));
         Optional<String> why = obstacle.or(() -> patterns.lackOfEntry(pattern));
@@ -151,11 +152,11 @@ final class AdvertisedRouteCollector {
     }
 
     private Optional<String> whyAtHome(Router router) {
-        Optional<EntryPointRouters> entryPoint = entryPoint(router);
+        Optional<RouterForwardingConditions> entryPoint = entryPoint(router);
         return local.ofRouter(router)
                 .or(() -> entryPoint.isEmpty() ? Optional.of(elsewhere(router)) : Optional.empty())
                 .or(() -> entryPoint
-                        .flatMap(EntryPointRouters::runsOnlyOnce)
+                        .flatMap(RouterForwardingConditions::runsOnlyOnce)
                         .map(middleware ->
                                 "the entry point's middleware " + middleware.name() + " would change the request at"
                                         + " both nodes; attach it to the routers instead of the entry point"));
@@ -212,7 +213,7 @@ final class AdvertisedRouteCollector {
     }
 
     /** Returns the TLS options that the other nodes give the host of a router which is not shared; empty for none. */
-    private String optionsForPeers(Router router, String host, EntryPointRouters entryPoint) {
+    private String optionsForPeers(Router router, String host, RouterForwardingConditions entryPoint) {
         String options = entryPoint.tlsOptions(router);
         boolean none = options.equals(TlsOptions.DEFAULT)
                 || local.ofTls(router).isPresent()
@@ -221,7 +222,7 @@ final class AdvertisedRouteCollector {
         return none ? "" : options;
     }
 
-    private void offer(Router router, HostNameOrWildcard host, EntryPointRouters entryPoint) {
+    private void offer(Router router, HostNameOrWildcard host, RouterForwardingConditions entryPoint) {
         Rule rule = HostPatterns.restricted(router.rule().orElseThrow(), host).orElseThrow();
         String name = HostPatterns.example(rule, host).orElse(host.sample());
         AdvertisedRouter variant = entryPoint
@@ -262,7 +263,7 @@ final class AdvertisedRouteCollector {
 
     /** Returns the guards by which the router's container is compared with copies on other nodes. */
     private List<AccessMiddleware> guards(
-            Router router, HostNameOrWildcard host, String name, EntryPointRouters entryPoint) {
+            Router router, HostNameOrWildcard host, String name, RouterForwardingConditions entryPoint) {
         RouterAccessControls own = new RouterAccessControls(entryPoint.passages(router));
         boolean bypassed = entryPoint.scheme() == EntryPointScheme.HTTPS
                 && entryPoints.stream()
@@ -291,7 +292,7 @@ final class AdvertisedRouteCollector {
                 EntryPointScheme.HTTP,
                 route.variant(EntryPointScheme.HTTP)
                         .map(AdvertisedRouter::asBeforeRedirect)
-                        .orElse(new AdvertisedRouter(priority, priority, "", NonProxyProtocolHopConditions.NONE)));
+                        .orElse(new AdvertisedRouter(priority, priority, "", XForwardedForHopRequirements.NONE)));
     }
 
     /**
@@ -319,7 +320,7 @@ final class AdvertisedRouteCollector {
                 && whyAtHome(router, host).isEmpty();
     }
 
-    private Optional<EntryPointRouters> entryPoint(Router router) {
+    private Optional<RouterForwardingConditions> entryPoint(Router router) {
         return entryPoints.stream().filter(entryPoint -> entryPoint.has(router)).findFirst();
     }
 

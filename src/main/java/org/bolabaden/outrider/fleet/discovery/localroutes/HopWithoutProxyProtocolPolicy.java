@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
-import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
-import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions.Level;
+import org.bolabaden.outrider.fleet.discovery.advertised.XForwardedForHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.advertised.XForwardedForHopRequirements.Level;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
@@ -69,7 +69,7 @@ public record HopWithoutProxyProtocolPolicy(DiscoveryRules rules, NodeAddresses 
      * Returns the advice to list a middleware under {@code discovery.harmless} instead of setting up the PROXY hop;
      * empty text if the hop by headers would certainly let strangers in.
      */
-    public static String orHarmless(NonProxyProtocolHopConditions needs) {
+    public static String orHarmless(XForwardedForHopRequirements needs) {
         return needs.certain()
                 ? ""
                 : ". Or, if its access decision does not depend on the client's address, name it under"
@@ -80,8 +80,8 @@ public record HopWithoutProxyProtocolPolicy(DiscoveryRules rules, NodeAddresses 
      * Returns the conditions under which a router's requests may be forwarded without the PROXY protocol. They follow
      * from the entry point, and from each router, middleware and service that the requests can pass.
      */
-    NonProxyProtocolHopConditions needs(List<RouterMiddlewareServiceChain> passages) {
-        Stream<NonProxyProtocolHopConditions> parts = passages.stream()
+    XForwardedForHopRequirements needs(List<RouterMiddlewareServiceChain> passages) {
+        Stream<XForwardedForHopRequirements> parts = passages.stream()
                 .flatMap(passage -> Stream.of(
                                 Stream.of(unknownKeys(entryPoint, "the entry point")),
                                 passage.routers().stream().map(this::ofRouter),
@@ -90,7 +90,7 @@ public record HopWithoutProxyProtocolPolicy(DiscoveryRules rules, NodeAddresses 
                                         .map(this::ofStep),
                                 passage.services().stream().map(this::ofService))
                         .flatMap(Function.identity()));
-        return parts.reduce(ofLists(passages), NonProxyProtocolHopConditions::and);
+        return parts.reduce(ofLists(passages), XForwardedForHopRequirements::and);
     }
 
     /** Returns the fingerprints of the entry point's middlewares that Outrider does not understand. */
@@ -106,54 +106,53 @@ public record HopWithoutProxyProtocolPolicy(DiscoveryRules rules, NodeAddresses 
         return rules.isHarmless(step.middleware().name()) || rules.isHarmless(step.listedAs());
     }
 
-    private NonProxyProtocolHopConditions ofRouter(Router router) {
+    private XForwardedForHopRequirements ofRouter(Router router) {
         boolean byAddress = router.rule().stream()
                 .flatMap(Rule::matchers)
                 .anyMatch(matcher -> matcher.name().equals("clientip")
                         || (matcher.name().startsWith("header")
                                 && ADDRESS_HEADER.matcher(matcher.argument()).matches()));
         if (byAddress) {
-            return NonProxyProtocolHopConditions.of(
+            return XForwardedForHopRequirements.of(
                     Level.ADDRESS, "the rule of " + router.shortName() + " matches on the client's address", true);
         }
         return router.rule().isEmpty()
-                ? NonProxyProtocolHopConditions.of(
+                ? XForwardedForHopRequirements.of(
                         Level.ADDRESS, "the rule of " + router.shortName() + " cannot be read", false)
                 : unknownKeys(router, "the router");
     }
 
-    private NonProxyProtocolHopConditions ofService(TraefikService service) {
+    private XForwardedForHopRequirements ofService(TraefikService service) {
         return service.type().equals("internal")
-                ? NonProxyProtocolHopConditions.NONE
+                ? XForwardedForHopRequirements.NONE
                 : unknownKeys(service, "the service");
     }
 
-    private NonProxyProtocolHopConditions unknownKeys(ConfigElement element, String kind) {
+    private XForwardedForHopRequirements unknownKeys(ConfigElement element, String kind) {
         return element.unknownKeys().isEmpty() || rules.isHarmless(element.name())
-                ? NonProxyProtocolHopConditions.NONE
-                : NonProxyProtocolHopConditions.of(
-                        Level.ADDRESS, kind + " " + element.name() + unknown(element), false);
+                ? XForwardedForHopRequirements.NONE
+                : XForwardedForHopRequirements.of(Level.ADDRESS, kind + " " + element.name() + unknown(element), false);
     }
 
     private static String unknown(ConfigElement element) {
         return " has a key that Outrider does not know (" + String.join(", ", element.unknownKeys()) + ")";
     }
 
-    private NonProxyProtocolHopConditions ofStep(RouterMiddlewareServiceChain.Step step) {
+    private XForwardedForHopRequirements ofStep(RouterMiddlewareServiceChain.Step step) {
         Middleware middleware = step.middleware();
         Optional<String> doubt = doubt(middleware).map(why -> "the middleware " + middleware.name() + why);
         if (doubt.isEmpty()) {
-            return NonProxyProtocolHopConditions.NONE;
+            return XForwardedForHopRequirements.NONE;
         }
         if (step.source() == RouterMiddlewareServiceChain.Source.ENTRY_POINT) {
-            return NonProxyProtocolHopConditions.repeating(fingerprint(middleware), doubt.get());
+            return XForwardedForHopRequirements.repeating(fingerprint(middleware), doubt.get());
         }
         return getsVisitorAddress(middleware)
-                ? NonProxyProtocolHopConditions.of(
+                ? XForwardedForHopRequirements.of(
                         Level.FORWARDED,
                         "the auth middleware " + middleware.name() + " takes the client's address from X-Forwarded-For",
                         false)
-                : NonProxyProtocolHopConditions.of(Level.ADDRESS, doubt.get(), false);
+                : XForwardedForHopRequirements.of(Level.ADDRESS, doubt.get(), false);
     }
 
     /**
@@ -189,35 +188,35 @@ public record HopWithoutProxyProtocolPolicy(DiscoveryRules rules, NodeAddresses 
      * Judges the address lists of a router. The first node can apply one list in the owner's place, if every request
      * passes that list and it lets the nodes themselves in.
      */
-    private NonProxyProtocolHopConditions ofLists(List<RouterMiddlewareServiceChain> passages) {
+    private XForwardedForHopRequirements ofLists(List<RouterMiddlewareServiceChain> passages) {
         List<List<Middleware>> byPassage =
                 passages.stream().map(this::lists).distinct().toList();
         List<Middleware> lists =
                 byPassage.stream().flatMap(List::stream).distinct().toList();
         if (lists.isEmpty()) {
-            return NonProxyProtocolHopConditions.NONE;
+            return XForwardedForHopRequirements.NONE;
         }
         List<List<String>> ranges = lists.stream()
                 .map(list -> list.settings().at("sourceRange").texts())
                 .distinct()
                 .toList();
-        NonProxyProtocolHopConditions strategies = lists.stream()
+        XForwardedForHopRequirements strategies = lists.stream()
                 .map(this::ofStrategy)
-                .reduce(NonProxyProtocolHopConditions.NONE, NonProxyProtocolHopConditions::and);
+                .reduce(XForwardedForHopRequirements.NONE, XForwardedForHopRequirements::and);
         String name = "the IP allowlist " + lists.stream().map(Middleware::name).collect(Collectors.joining(" with "));
         if (strategies.level() == Level.ADDRESS) {
             return strategies;
         }
         if (ranges.size() > 1 || byPassage.contains(List.of())) {
-            return NonProxyProtocolHopConditions.of(
+            return XForwardedForHopRequirements.of(
                             Level.ADDRESS,
                             name + " is not the same for all requests of the route, so another node cannot apply it",
                             true)
                     .allowing(ranges.stream().flatMap(List::stream).toList());
         }
         return nodes.areAllIn(ranges.getFirst())
-                ? NonProxyProtocolHopConditions.NONE.allowing(ranges.getFirst())
-                : NonProxyProtocolHopConditions.of(
+                ? XForwardedForHopRequirements.NONE.allowing(ranges.getFirst())
+                : XForwardedForHopRequirements.of(
                                 Level.ADDRESS, name + " would see a node's address, and does not allow all nodes", true)
                         .allowing(ranges.getFirst());
     }
@@ -233,16 +232,16 @@ public record HopWithoutProxyProtocolPolicy(DiscoveryRules rules, NodeAddresses 
      * A list with {@code depth} or {@code excludedIPs} reads X-Forwarded-For, to which a hop adds an address. So the list may judge a
      * visitor differently than on one host. Strangers pass it if it counts by depth, or if it does not exclude all nodes.
      */
-    private NonProxyProtocolHopConditions ofStrategy(Middleware list) {
+    private XForwardedForHopRequirements ofStrategy(Middleware list) {
         TraefikConfigTree strategy = list.settings().at("ipStrategy");
         List<String> excluded = strategy.at("excludedIPs").texts();
         boolean counts = strategy.at("depth").node().asInt() > 0;
         return counts || !excluded.isEmpty()
-                ? NonProxyProtocolHopConditions.of(
+                ? XForwardedForHopRequirements.of(
                         Level.ADDRESS,
                         "the IP allowlist " + list.name() + " reads X-Forwarded-For, to which a hop adds an address",
                         counts || !nodes.areAllIn(excluded))
-                : NonProxyProtocolHopConditions.NONE;
+                : XForwardedForHopRequirements.NONE;
     }
 
     static boolean isList(Middleware middleware) {

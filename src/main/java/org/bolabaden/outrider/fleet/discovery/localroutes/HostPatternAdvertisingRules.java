@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
-import org.bolabaden.outrider.fleet.discovery.advertised.WildcardHostRoutingGaps;
+import org.bolabaden.outrider.fleet.discovery.advertised.UnsharedOrUnservedWildcardHosts;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
@@ -45,7 +45,7 @@ record HostPatternAdvertisingRules(LocalOnlyRouterReasons local, Optional<Traefi
         return local.names().hasEntry(pattern)
                 ? Optional.empty()
                 : Optional.of("other nodes serve a host pattern only if services.yaml names it: "
-                        + WildcardHostRoutingGaps.entry(pattern));
+                        + UnsharedOrUnservedWildcardHosts.entry(pattern));
     }
 
     /** Returns the hosts of the routers that Traefik refuses, as far as a shared pattern would get their requests. */

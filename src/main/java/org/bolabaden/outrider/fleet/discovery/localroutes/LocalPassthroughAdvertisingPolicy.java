@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughAdvertisingPolicy;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
@@ -24,7 +24,7 @@ public record LocalPassthroughAdvertisingPolicy(
     }
 
     @Override
-    public ReplicaMode copies(String host) {
+    public ReplicaTrafficPolicy copies(String host) {
         return local.copies().ofHost(host);
     }
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
  * @param said the strictest setting of each host that has one
  * @param kept why a host is not shared with other nodes
  */
-record ReplicaModeLabels(Map<String, ReplicaMode> said, Map<String, String> kept) {
+record ReplicaModeLabels(Map<String, ReplicaTrafficPolicy> said, Map<String, String> kept) {
     private static final String KEPT_BY_LABEL =
             "its container has outrider.enable=false or outrider.copies=this-node-only, or a label that Outrider does not understand";
 
@@ -33,14 +33,15 @@ record ReplicaModeLabels(Map<String, ReplicaMode> said, Map<String, String> kept
                 .anyMatch(middleware -> settingOf(middleware).findAny().isPresent());
         RouterChainResolver chains = new RouterChainResolver(config);
         for (Router router : config.http().routers().values()) {
-            ReplicaMode labelled = rules.labelled().getOrDefault(router.shortName(), ReplicaMode.UNSAID);
+            ReplicaTrafficPolicy labelled =
+                    rules.labelled().getOrDefault(router.shortName(), ReplicaTrafficPolicy.UNSAID);
             Set<String> hosts = hosts(router, rules);
             labels.say(hosts, labelled);
             router.rule().stream()
                     .flatMap(rule -> HostPatterns.in(rule).stream())
                     .filter(rules::hasEntry)
-                    .forEach(pattern ->
-                            labels.say(hosts, rules.labelled().getOrDefault(pattern.text(), ReplicaMode.UNSAID)));
+                    .forEach(pattern -> labels.say(
+                            hosts, rules.labelled().getOrDefault(pattern.text(), ReplicaTrafficPolicy.UNSAID)));
             if (labelled.staysAtHome()) {
                 labels.keep(hosts, KEPT_BY_LABEL);
             } else if (anySays && router.enabled() && router.parentRefs().isEmpty()) {
@@ -63,8 +64,8 @@ record ReplicaModeLabels(Map<String, ReplicaMode> said, Map<String, String> kept
         return labels;
     }
 
-    ReplicaMode ofHost(String host) {
-        return said.getOrDefault(host, ReplicaMode.UNSAID);
+    ReplicaTrafficPolicy ofHost(String host) {
+        return said.getOrDefault(host, ReplicaTrafficPolicy.UNSAID);
     }
 
     /** Returns why other nodes must not pass the host's requests to this node's containers; empty if they may. */
@@ -73,20 +74,20 @@ record ReplicaModeLabels(Map<String, ReplicaMode> said, Map<String, String> kept
     }
 
     private void take(Router router, Set<String> hosts, String setting) {
-        Optional<ReplicaMode> copies = ReplicaMode.of(setting);
-        String label = "the router " + router.shortName() + " sets " + ReplicaMode.HEADER;
+        Optional<ReplicaTrafficPolicy> copies = ReplicaTrafficPolicy.of(setting);
+        String label = "the router " + router.shortName() + " sets " + ReplicaTrafficPolicy.HEADER;
         if (copies.isEmpty()) {
             keep(hosts, label + " to an unknown word, expected pool, one-at-a-time, single or this-node-only");
         } else if (copies.get().staysAtHome()) {
-            keep(hosts, label + ": " + ReplicaMode.THIS_NODE_ONLY.word());
+            keep(hosts, label + ": " + ReplicaTrafficPolicy.THIS_NODE_ONLY.word());
         } else {
             say(hosts, copies.get());
         }
     }
 
-    private void say(Set<String> hosts, ReplicaMode setting) {
+    private void say(Set<String> hosts, ReplicaTrafficPolicy setting) {
         if (setting.isSaid() && !setting.staysAtHome()) {
-            hosts.forEach(host -> said.merge(host, setting, ReplicaMode::stricter));
+            hosts.forEach(host -> said.merge(host, setting, ReplicaTrafficPolicy::stricter));
         }
     }
 
@@ -109,7 +110,7 @@ record ReplicaModeLabels(Map<String, ReplicaMode> said, Map<String, String> kept
     private static Stream<String> settingOf(Middleware middleware) {
         return Stream.of(middleware
                         .definition()
-                        .at("headers", "customRequestHeaders", ReplicaMode.HEADER)
+                        .at("headers", "customRequestHeaders", ReplicaTrafficPolicy.HEADER)
                         .text())
                 .filter(setting -> !setting.isEmpty());
     }

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeAddresses;
-import org.bolabaden.outrider.fleet.discovery.advertised.WildcardHostRoutingGaps;
+import org.bolabaden.outrider.fleet.discovery.advertised.UnsharedOrUnservedWildcardHosts;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
 import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -44,15 +44,15 @@ public record RouterAdvertisingRules(NodeName self, DiscoveryRules names, NodeAd
             Set<String> closed,
             Map<String, RouteUpstreamContainer> containers,
             List<WildcardRouter> wide,
-            WildcardHostRoutingGaps patterns) {
+            UnsharedOrUnservedWildcardHosts patterns) {
 
         /** Returns the facts for patterns, with those of the hosts that no working router has. */
-        public WildcardHostRoutingGaps patternsBeside(List<HostNameOrWildcard> asked) {
+        public UnsharedOrUnservedWildcardHosts patternsBeside(List<HostNameOrWildcard> asked) {
             Set<String> routed = Stream.concat(
                             offered.stream().map(route -> route.host().text()),
                             home.stream().flatMap(one -> one.hosts().stream()))
                     .collect(Collectors.toSet());
-            return new WildcardHostRoutingGaps(
+            return new UnsharedOrUnservedWildcardHosts(
                     patterns.unlisted(),
                     Stream.concat(
                                     patterns.unserved().stream(),
@@ -80,10 +80,10 @@ public record RouterAdvertisingRules(NodeName self, DiscoveryRules names, NodeAd
     public Judged judge(
             TraefikConfig config, Optional<TraefikVersion> version, NodePublicEntryPoints edge, Instant now) {
         RouterChainResolver chains = new RouterChainResolver(config);
-        List<EntryPointRouters> entryPoints = Stream.of(EntryPointScheme.values())
+        List<RouterForwardingConditions> entryPoints = Stream.of(EntryPointScheme.values())
                 .flatMap(scheme -> edge
                         .entryPoint(scheme, config)
-                        .map(entryPoint -> new EntryPointRouters(
+                        .map(entryPoint -> new RouterForwardingConditions(
                                 scheme, config, chains, new HopWithoutProxyProtocolPolicy(names, nodes, entryPoint)))
                         .stream())
                 .toList();

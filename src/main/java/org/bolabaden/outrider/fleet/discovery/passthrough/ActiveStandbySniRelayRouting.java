@@ -20,7 +20,7 @@ record ActiveStandbySniRelayRouting(
         SniRouteDecision choice, Set<Endpoint> listening, PassthroughPortProber.Results portTests) {
     /** Returns this node's entry point, if connections for the name may have to come back to it. */
     static Optional<PassthroughPortProber.Port> ownPort(SniRouteDecision choice) {
-        if (choice.own().filter(SniClaim::isShared).isEmpty()
+        if (choice.own().filter(AdvertisedSniRoute::isShared).isEmpty()
                 || whyDirect(choice).isPresent()) {
             return Optional.empty();
         }
@@ -35,7 +35,7 @@ record ActiveStandbySniRelayRouting(
     private static Optional<String> whyDirect(SniRouteDecision choice) {
         return choice.own()
                 .flatMap(
-                        claim -> claim.kind() == SniClaim.Kind.CLIENT_CERTIFICATE
+                        claim -> claim.kind() == AdvertisedSniRoute.Kind.CLIENT_CERTIFICATE
                                 ? Optional.of("Traefik routes an mTLS host straight to this node's copy")
                                 : choice.local()
                                         .usingClientAddress(claim.name())

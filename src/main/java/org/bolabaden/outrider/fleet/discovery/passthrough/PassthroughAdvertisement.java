@@ -22,21 +22,22 @@ public final class PassthroughAdvertisement {
     public static final PassthroughAdvertisement NONE =
             new PassthroughAdvertisement(List.of(), SniForwardingLeases.NONE);
 
-    private final List<SniClaim> claims;
+    private final List<AdvertisedSniRoute> claims;
     private final List<SniNameReservation> stopped;
     private final SniForwardingLeases leases;
 
-    PassthroughAdvertisement(List<SniClaim> claims, SniForwardingLeases leases) {
+    PassthroughAdvertisement(List<AdvertisedSniRoute> claims, SniForwardingLeases leases) {
         this(claims, List.of(), leases);
     }
 
-    PassthroughAdvertisement(List<SniClaim> claims, List<SniNameReservation> stopped, SniForwardingLeases leases) {
+    PassthroughAdvertisement(
+            List<AdvertisedSniRoute> claims, List<SniNameReservation> stopped, SniForwardingLeases leases) {
         this.stopped = List.copyOf(stopped);
         this.claims = List.copyOf(claims);
         this.leases = leases;
     }
 
-    public List<SniClaim> claims() {
+    public List<AdvertisedSniRoute> claims() {
         return claims;
     }
 
@@ -45,16 +46,17 @@ public final class PassthroughAdvertisement {
     }
 
     /** Returns these offers with other names. */
-    public PassthroughAdvertisement with(List<SniClaim> others, List<SniNameReservation> othersStopped) {
+    public PassthroughAdvertisement with(List<AdvertisedSniRoute> others, List<SniNameReservation> othersStopped) {
         return new PassthroughAdvertisement(others, othersStopped, leases);
     }
 
     /** Returns the names that this node's Traefik has now, and the guarded ones that have stopped. */
-    public PassthroughAdvertisement after(LocalSniClaims found, StoppedContainerClaimRetention rule) {
+    public PassthroughAdvertisement after(LocalSniRouteClassifier found, StoppedContainerClaimRetention rule) {
         Instant now = rule.now().truncatedTo(ChronoUnit.MILLIS);
-        Set<SniName> present = found.claims().stream().map(SniClaim::name).collect(Collectors.toSet());
+        Set<SniName> present =
+                found.claims().stream().map(AdvertisedSniRoute::name).collect(Collectors.toSet());
         Stream<SniNameReservation> guarded = claims.stream()
-                .filter(claim -> claim.isGuarded() && claim.standing() != SniClaim.Standing.OWN)
+                .filter(claim -> claim.isGuarded() && claim.standing() != AdvertisedSniRoute.Standing.OWN)
                 .map(claim -> new SniNameReservation(claim.name(), claim.kind(), claim.priority(), claim.since(), now));
         return with(
                 dated(found.claims(), _ -> now),
@@ -65,7 +67,7 @@ public final class PassthroughAdvertisement {
     }
 
     /** Returns those claims with the times that their names have in these offers. */
-    List<SniClaim> dated(Collection<SniClaim> found, Function<SniClaim, Instant> ifNew) {
+    List<AdvertisedSniRoute> dated(Collection<AdvertisedSniRoute> found, Function<AdvertisedSniRoute, Instant> ifNew) {
         Map<SniName, Instant> since = new HashMap<>();
         stopped.forEach(one -> since.put(one.name(), one.since()));
         claims.forEach(one -> since.put(one.name(), one.since()));

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 
@@ -20,5 +20,5 @@ public interface PassthroughAdvertisingPolicy {
     boolean writesRouters();
 
     /** Returns what this node's labels say about copies of the host on other nodes. */
-    ReplicaMode copies(String host);
+    ReplicaTrafficPolicy copies(String host);
 }

@@ -90,14 +90,14 @@ public record PassthroughPeers(
     }
 
     /** Returns for each TLS server name the other nodes that have a router for it, in order of preference. */
-    Map<SniName, List<SniClaimingNode>> claimants() {
+    Map<SniName, List<SniAdvertisingNode>> claimants() {
         return peers.entrySet().stream()
                 .flatMap(peer -> peer.getValue().offers().claims().stream()
-                        .filter(claim ->
-                                claim.standing() != SniClaim.Standing.OWN && !isRefused(peer.getKey(), claim.name()))
-                        .map(claim -> new SniClaimingNode(
+                        .filter(claim -> claim.standing() != AdvertisedSniRoute.Standing.OWN
+                                && !isRefused(peer.getKey(), claim.name()))
+                        .map(claim -> new SniAdvertisingNode(
                                 peer.getKey(), peer.getValue(), outages.judged(peer.getKey(), claim))))
-                .sorted(SniClaimingNode.FIRST)
+                .sorted(SniAdvertisingNode.FIRST)
                 .collect(Collectors.groupingBy(claimant -> claimant.claim().name()));
     }
 }

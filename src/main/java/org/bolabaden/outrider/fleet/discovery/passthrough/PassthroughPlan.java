@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * Pure.
  */
 final class PassthroughPlan {
-    private final LocalSniClaims local;
+    private final LocalSniRouteClassifier local;
     private final PassthroughPeers fleet;
     private final List<SniRouteDecision> choices;
 
@@ -35,11 +35,12 @@ final class PassthroughPlan {
             List<PassthroughReplicas> copies,
             Map<SniName, String> lasting) {}
 
-    PassthroughPlan(LocalSniClaims local, List<SniClaim> claims, PassthroughPeers fleet) {
+    PassthroughPlan(LocalSniRouteClassifier local, List<AdvertisedSniRoute> claims, PassthroughPeers fleet) {
         this.local = local;
         this.fleet = fleet;
-        Map<SniName, SniClaim> own = claims.stream().collect(Collectors.toMap(SniClaim::name, claim -> claim));
-        Map<SniName, List<SniClaimingNode>> others = fleet.claimants();
+        Map<SniName, AdvertisedSniRoute> own =
+                claims.stream().collect(Collectors.toMap(AdvertisedSniRoute::name, claim -> claim));
+        Map<SniName, List<SniAdvertisingNode>> others = fleet.claimants();
         this.choices = Stream.concat(own.keySet().stream(), others.keySet().stream())
                 .distinct()
                 .sorted()
@@ -52,7 +53,7 @@ final class PassthroughPlan {
         Map<SniName, List<NodeName>> wanted = new HashMap<>();
         choices.forEach(choice -> wanted.put(
                 choice.name(),
-                choice.wanted().stream().map(SniClaimingNode::node).toList()));
+                choice.wanted().stream().map(SniAdvertisingNode::node).toList()));
         Set<SniName> claimed = sharedHere().map(SniRouteDecision::name).collect(Collectors.toSet());
         return new SniForwardingLeases.Input(fleet.self(), wanted, claimed, fleet.leases(), loaded);
     }
@@ -76,12 +77,12 @@ final class PassthroughPlan {
         return sharedHere()
                 .flatMap(choice -> choice
                         .own()
-                        .filter(claim -> claim.kind() == SniClaim.Kind.TCP && claim.isGuarded())
+                        .filter(claim -> claim.kind() == AdvertisedSniRoute.Kind.TCP && claim.isGuarded())
                         .flatMap(claim -> choice.entryPoint()
                                 .filter(at -> !at.speaksFirst())
                                 .map(at -> new PassthroughRouters.Tcp(
                                         "removed:" + claim.name(),
-                                        SniClaim.rule(claim.name()) + from,
+                                        AdvertisedSniRoute.rule(claim.name()) + from,
                                         at.aboveTcp(claim.name().host()),
                                         at.name(),
                                         Optional.empty())))
@@ -90,7 +91,8 @@ final class PassthroughPlan {
 
     private Stream<SniRouteDecision> sharedHere() {
         return choices.stream()
-                .filter(choice -> choice.own().filter(SniClaim::isShared).isPresent());
+                .filter(choice ->
+                        choice.own().filter(AdvertisedSniRoute::isShared).isPresent());
     }
 
     /**
@@ -189,6 +191,10 @@ final class PassthroughPlan {
         return local.entryPoint(name.port())
                 .filter(at -> !at.speaksFirst())
                 .map(at -> new PassthroughRouters.Tcp(
-                        name.toString(), SniClaim.rule(name), at.belowOwn(name.host()), at.name(), Optional.empty()));
+                        name.toString(),
+                        AdvertisedSniRoute.rule(name),
+                        at.belowOwn(name.host()),
+                        at.name(),
+                        Optional.empty()));
     }
 }

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 
@@ -15,7 +15,11 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
  * @param split which nodes have different paths of a host with client certificates; empty if none do
  */
 public record PassthroughReplicas(
-        SniName name, ReplicaMode setting, List<Copy> all, Optional<String> outOfTurn, Optional<String> split) {
+        SniName name,
+        ReplicaTrafficPolicy setting,
+        List<Copy> all,
+        Optional<String> outOfTurn,
+        Optional<String> split) {
 
     /**
      * One node's container for the name.

@@ -17,7 +17,7 @@ public final class PassthroughRouting {
 
     private static final long UNSEEN = -1;
 
-    private final Optional<LocalSniClaims> local;
+    private final Optional<LocalSniRouteClassifier> local;
     private final Optional<PassthroughPlan> plan;
     private final Optional<PassthroughPlan.Outcome> outcome;
     private final PassthroughAdvertisement offers;
@@ -26,8 +26,8 @@ public final class PassthroughRouting {
     private final List<ActiveStandbySniRelay> relays;
 
     private PassthroughRouting(
-            Optional<LocalSniClaims> local,
-            List<SniClaim> claims,
+            Optional<LocalSniRouteClassifier> local,
+            List<AdvertisedSniRoute> claims,
             List<SniNameReservation> stopped,
             PassthroughPeers fleet,
             PassthroughObservedState facts,
@@ -37,17 +37,18 @@ public final class PassthroughRouting {
         this.facts = facts;
         this.offers = new PassthroughAdvertisement(claims, stopped, stored);
         this.plan = local.map(own -> new PassthroughPlan(own, claims, fleet));
-        Optional<PassthroughPlan> acting = facts.unleased() == UnleasedRouters.PRESENT ? Optional.empty() : plan;
+        Optional<PassthroughPlan> acting =
+                facts.unleased() == OrphanedSniRouterStatus.PRESENT ? Optional.empty() : plan;
         this.outcome = acting.map(known -> known.outcome(stored, facts.portTests(), facts.listening()));
         this.relays = fleet.relays().all().stream()
                 .map(relay -> new ActiveStandbySniRelay(
                         relay.name(), relay.links(), acting.flatMap(known -> known.turn(relay.name()))))
                 .toList();
         // Without a directory for Traefik there is no router file, and so no router to wait for.
-        long loaded = local.filter(LocalSniClaims::writesRouters).isPresent()
+        long loaded = local.filter(LocalSniRouteClassifier::writesRouters).isPresent()
                 ? facts.loaded().orElse(UNSEEN)
                 : stored.retired();
-        Optional<PassthroughPlan> leasing = facts.unleased() == UnleasedRouters.NONE ? plan : Optional.empty();
+        Optional<PassthroughPlan> leasing = facts.unleased() == OrphanedSniRouterStatus.NONE ? plan : Optional.empty();
         this.toStore = leasing.map(known -> new PassthroughStateFile.Content(
                         stored.next(known.input(loaded), now), facts.portTests().trusting()))
                 .orElse(facts.stored());
@@ -59,22 +60,24 @@ public final class PassthroughRouting {
      * @param local the names of this node's Traefik; empty until it was read, and nothing changes so long
      */
     public static PassthroughRouting decide(
-            Optional<LocalSniClaims> local,
+            Optional<LocalSniRouteClassifier> local,
             PassthroughAdvertisement ranked,
             PassthroughPeers fleet,
             PassthroughObservedState facts,
             Instant now) {
-        List<SniClaim> claims = local.map(own -> ranked.dated(own.claims(), SniClaim::since).stream()
-                        .map(claim ->
-                                isDown(claim, own, facts) || fleet.outages().isDrained(fleet.self(), claim.name())
+        List<AdvertisedSniRoute> claims = local.map(own ->
+                        ranked.dated(own.claims(), AdvertisedSniRoute::since).stream()
+                                .map(claim -> isDown(claim, own, facts)
+                                                || fleet.outages().isDrained(fleet.self(), claim.name())
                                         ? claim.down()
                                         : claim)
-                        .toList())
+                                .toList())
                 .orElse(ranked.claims());
         return new PassthroughRouting(local, claims, ranked.stopped(), fleet, facts, now);
     }
 
-    private static boolean isDown(SniClaim claim, LocalSniClaims own, PassthroughObservedState facts) {
+    private static boolean isDown(
+            AdvertisedSniRoute claim, LocalSniRouteClassifier own, PassthroughObservedState facts) {
         List<Endpoint> containers = own.containers(claim.name());
         return !containers.isEmpty() && facts.down().containsAll(containers);
     }

@@ -30,7 +30,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  *
  * <p>Nothing here expires, and a report that is late or repeated does no harm. Each state is on the disk before it is
  * reported or used. A node that loses its state directory may lengthen a chain, but it closes no loop
- * ({@link UnleasedRouters}).
+ * ({@link OrphanedSniRouterStatus}).
  *
  * @param serial grows with each change; it starts from the clock, so that no id returns after the state is lost
  * @param asked the leases that this node wants

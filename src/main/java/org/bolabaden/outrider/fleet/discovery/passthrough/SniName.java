@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 
 /**
@@ -30,7 +30,7 @@ public record SniName(String host, int port) implements Comparable<SniName> {
     }
 
     /** Returns the server name with which the claim's clients connect. */
-    public static SniName ofClaim(Claim claim) {
+    public static SniName ofClaim(HostOrPortClaim claim) {
         return new SniName(claim.host().text(), claim.isPassed() ? claim.port() : VISITORS);
     }
 

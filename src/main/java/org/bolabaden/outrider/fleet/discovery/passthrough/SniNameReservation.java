@@ -7,4 +7,5 @@ import java.time.Instant;
  *
  * @param since when its node first had the router
  */
-public record SniNameReservation(SniName name, SniClaim.Kind kind, int priority, Instant since, Instant gone) {}
+public record SniNameReservation(
+        SniName name, AdvertisedSniRoute.Kind kind, int priority, Instant since, Instant gone) {}

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.ElectedActiveReplica;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 
 /**
@@ -18,9 +18,9 @@ import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
  */
 record SniRouteDecision(
         SniName name,
-        Optional<SniClaim> own,
-        List<SniClaimingNode> others,
-        LocalSniClaims local,
+        Optional<AdvertisedSniRoute> own,
+        List<SniAdvertisingNode> others,
+        LocalSniRouteClassifier local,
         PassthroughPeers fleet) {
     /**
      * Chooses among the claimants that may stand in for the name's owner: this node if it has the name, and else the first
@@ -28,14 +28,14 @@ record SniRouteDecision(
      */
     static SniRouteDecision among(
             SniName name,
-            Optional<SniClaim> own,
-            List<SniClaimingNode> all,
-            LocalSniClaims local,
+            Optional<AdvertisedSniRoute> own,
+            List<SniAdvertisingNode> all,
+            LocalSniRouteClassifier local,
             PassthroughPeers fleet) {
-        Optional<SniClaim> owner = fleet.isRefused(fleet.self(), name) || own.isEmpty()
-                ? all.stream().findFirst().map(SniClaimingNode::claim)
+        Optional<AdvertisedSniRoute> owner = fleet.isRefused(fleet.self(), name) || own.isEmpty()
+                ? all.stream().findFirst().map(SniAdvertisingNode::claim)
                 : own;
-        List<SniClaimingNode> twins = all.stream()
+        List<SniAdvertisingNode> twins = all.stream()
                 .filter(other -> owner.orElseThrow().mayBeReplacedBy(other.claim()))
                 .toList();
         return new SniRouteDecision(name, own, twins, local, fleet);
@@ -51,10 +51,10 @@ record SniRouteDecision(
             return own.isPresent() && !isKeptOut();
         }
         return !isStandingBy()
-                && own.filter(claim ->
-                                !(claim.standing() == SniClaim.Standing.DOWN || fleet.isRefused(fleet.self(), name))
-                                        || claim.kind() == SniClaim.Kind.CLIENT_CERTIFICATE
-                                        || others.stream().noneMatch(other -> other.is(SniClaim.Standing.SERVING)))
+                && own.filter(claim -> !(claim.standing() == AdvertisedSniRoute.Standing.DOWN
+                                        || fleet.isRefused(fleet.self(), name))
+                                || claim.kind() == AdvertisedSniRoute.Kind.CLIENT_CERTIFICATE
+                                || others.stream().noneMatch(other -> other.is(AdvertisedSniRoute.Standing.SERVING)))
                         .isPresent();
     }
 
@@ -76,37 +76,39 @@ record SniRouteDecision(
 
     /** Returns true if this node's TCP router must get no connection, even if no other copy can be reached. */
     boolean isKeptOut() {
-        return own.filter(claim -> claim.kind() == SniClaim.Kind.TCP).isPresent()
+        return own.filter(claim -> claim.kind() == AdvertisedSniRoute.Kind.TCP).isPresent()
                 && turn().filter(turn -> !turn.isAt(fleet.self())).isPresent();
     }
 
-    private List<SniClaimingNode> inTurn(ElectedActiveReplica turn) {
+    private List<SniAdvertisingNode> inTurn(ElectedActiveReplica turn) {
         return shared().filter(other -> turn.isAt(other.node())).toList();
     }
 
     /** Returns the strictest setting for copies that any claimant has. */
-    ReplicaMode copies() {
-        return ReplicaMode.strictest(Stream.concat(own.stream(), others.stream().map(SniClaimingNode::claim))
-                .map(SniClaim::copies));
+    ReplicaTrafficPolicy copies() {
+        return ReplicaTrafficPolicy.strictest(
+                Stream.concat(own.stream(), others.stream().map(SniAdvertisingNode::claim))
+                        .map(AdvertisedSniRoute::copies));
     }
 
     /** Returns the copies that serve before this node's, if the labels say {@code one-at-a-time}. */
-    List<SniClaimingNode> earlierInTurn() {
-        if (own.filter(SniClaim::isShared).isEmpty() || !copies().takesTurns()) {
+    List<SniAdvertisingNode> earlierInTurn() {
+        if (own.filter(AdvertisedSniRoute::isShared).isEmpty() || !copies().takesTurns()) {
             return List.of();
         }
         if (turn().isPresent()) {
             return inTurn(turn().orElseThrow());
         }
-        return shared().filter(other ->
-                        other.is(SniClaim.Standing.SERVING) && !fleet.outages().isUnreachable(other))
+        return shared().filter(other -> other.is(AdvertisedSniRoute.Standing.SERVING)
+                        && !fleet.outages().isUnreachable(other))
                 .filter(other -> other.precedes(fleet.self(), own.orElseThrow()))
                 .toList();
     }
 
     /** Traefik prefers a local HTTP router to any TCP router, so a copy with client certificates cannot stand by. */
     private boolean isStandingBy() {
-        return own.filter(claim -> claim.kind() == SniClaim.Kind.TCP && claim.standing() == SniClaim.Standing.SERVING)
+        return own.filter(claim -> claim.kind() == AdvertisedSniRoute.Kind.TCP
+                                && claim.standing() == AdvertisedSniRoute.Standing.SERVING)
                         .isPresent()
                 && !earlierInTurn().isEmpty();
     }
@@ -137,7 +139,7 @@ record SniRouteDecision(
 
     private Optional<String> httpRouter(PassthroughEntryPoint at) {
         boolean overTcp = name.port() == SniName.VISITORS
-                && others.stream().allMatch(other -> other.claim().kind() == SniClaim.Kind.TCP);
+                && others.stream().allMatch(other -> other.claim().kind() == AdvertisedSniRoute.Kind.TCP);
         return Stream.concat(
                         at.httpsTaking(name.host()).stream().map(router -> "this node's router " + router.shortName()),
                         fleet.peers().entrySet().stream()
@@ -152,7 +154,7 @@ record SniRouteDecision(
      * Returns the owners to which this node would pass the TLS server name's connections, in order of preference. Each
      * is asked for its permission (a lease).
      */
-    List<SniClaimingNode> wanted() {
+    List<SniAdvertisingNode> wanted() {
         if (isServedHere() || whyNotPassed().isPresent()) {
             return List.of();
         }
@@ -162,8 +164,8 @@ record SniRouteDecision(
         if (isStandingBy()) {
             return earlierInTurn();
         }
-        List<SniClaimingNode> serving =
-                shared().filter(other -> other.is(SniClaim.Standing.SERVING)).toList();
+        List<SniAdvertisingNode> serving = shared().filter(other -> other.is(AdvertisedSniRoute.Standing.SERVING))
+                .toList();
         return serving.isEmpty() ? shared().toList() : serving;
     }
 
@@ -199,7 +201,7 @@ record SniRouteDecision(
                                         + " says why"));
     }
 
-    private Stream<SniClaimingNode> shared() {
+    private Stream<SniAdvertisingNode> shared() {
         boolean internal = local.entryPoint(name.port())
                 .filter(PassthroughEntryPoint::isInternal)
                 .isPresent();

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  */
 public record SniRouteStatus(
         SniName name,
-        SniClaim.Kind kind,
+        AdvertisedSniRoute.Kind kind,
         String rule,
         List<NodeName> nodes,
         Optional<NodeName> servedBy,

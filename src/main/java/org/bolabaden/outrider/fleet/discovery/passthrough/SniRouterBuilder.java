@@ -31,8 +31,8 @@ record SniRouterBuilder(
      * Returns the owner that gets the connections: the first one that answers. If none does, the first is kept, since
      * it may be back before the next check.
      */
-    private Optional<SniClaimingNode> target() {
-        List<SniClaimingNode> usable = choice.wanted().stream()
+    private Optional<SniAdvertisingNode> target() {
+        List<SniAdvertisingNode> usable = choice.wanted().stream()
                 .filter(owner -> granted.contains(owner.node()) && isIn(portTests.trusting(), owner))
                 .toList();
         return usable.stream()
@@ -41,7 +41,7 @@ record SniRouterBuilder(
                 .or(() -> usable.stream().findFirst());
     }
 
-    private static boolean isIn(Set<PassthroughPortProber.Port> set, SniClaimingNode owner) {
+    private static boolean isIn(Set<PassthroughPortProber.Port> set, SniAdvertisingNode owner) {
         return owner.testedPort().filter(set::contains).isPresent();
     }
 
@@ -49,7 +49,7 @@ record SniRouterBuilder(
      * Returns the other node whose rule this node's TCP router for the server name copies. If a local container has the
      * name, even one that seems down, it is empty until a twin can take the connections.
      */
-    private Optional<SniClaimingNode> foreign() {
+    private Optional<SniAdvertisingNode> foreign() {
         return choice.own().isPresent()
                 ? target()
                 : target().or(() -> choice.others().stream().findFirst());
@@ -64,23 +64,23 @@ record SniRouterBuilder(
         String host = choice.name().host();
         return choice.entryPoint()
                 .flatMap(at -> foreign()
-                        .map(SniClaimingNode::claim)
+                        .map(SniAdvertisingNode::claim)
                         .map(claim -> router(at, claim, at.standingIn(host, rank(claim))))
                         .or(() -> choice.own()
-                                .filter(SniClaim::isShared)
+                                .filter(AdvertisedSniRoute::isShared)
                                 .map(claim -> router(
                                         at,
                                         claim,
                                         choice.isKeptOut() ? at.standingIn(host, rank(claim)) : at.belowOwn(host)))));
     }
 
-    private PassthroughRouters.Tcp router(PassthroughEntryPoint at, SniClaim claim, int priority) {
+    private PassthroughRouters.Tcp router(PassthroughEntryPoint at, AdvertisedSniRoute claim, int priority) {
         return new PassthroughRouters.Tcp(
                 claim.name().toString(),
                 claim.rule(),
                 priority,
                 at.name(),
-                target().flatMap(SniClaimingNode::testedPort).map(PassthroughPortProber.Port::address));
+                target().flatMap(SniAdvertisingNode::testedPort).map(PassthroughPortProber.Port::address));
     }
 
     /**
@@ -88,8 +88,9 @@ record SniRouterBuilder(
      * the owner's priority. There is no limit if the owner's router is an HTTP router, which Traefik prefers to TCP
      * routers, or if a twin takes over from the local container.
      */
-    private int rank(SniClaim claim) {
-        return claim.kind() == SniClaim.Kind.CLIENT_CERTIFICATE || choice.own().isPresent()
+    private int rank(AdvertisedSniRoute claim) {
+        return claim.kind() == AdvertisedSniRoute.Kind.CLIENT_CERTIFICATE
+                        || choice.own().isPresent()
                 ? Integer.MAX_VALUE
                 : claim.priority();
     }
@@ -100,10 +101,10 @@ record SniRouterBuilder(
      */
     List<PassthroughRouters.Misdirected> misdirected() {
         return foreign()
-                .map(SniClaimingNode::claim)
+                .map(SniAdvertisingNode::claim)
                 .or(() -> choice.own().filter(SniRouterBuilder::isSharedBesideSites))
                 .filter(claim -> claim.condition().isEmpty())
-                .flatMap(claim -> claim.kind() == SniClaim.Kind.TCP ? choice.entryPoint() : forCertificate())
+                .flatMap(claim -> claim.kind() == AdvertisedSniRoute.Kind.TCP ? choice.entryPoint() : forCertificate())
                 .map(this::misdirectedAt)
                 .orElse(List.of());
     }
@@ -134,8 +135,10 @@ record SniRouterBuilder(
     }
 
     /** Returns true for a TCP router of this node at the entry point where browsers have connections to its other hosts. */
-    private static boolean isSharedBesideSites(SniClaim own) {
-        return own.isShared() && own.kind() == SniClaim.Kind.TCP && own.name().port() == SniName.VISITORS;
+    private static boolean isSharedBesideSites(AdvertisedSniRoute own) {
+        return own.isShared()
+                && own.kind() == AdvertisedSniRoute.Kind.TCP
+                && own.name().port() == SniName.VISITORS;
     }
 
     /**
@@ -154,7 +157,7 @@ record SniRouterBuilder(
         NodeName self = choice.fleet().self();
         List<NodeName> nodes = Stream.concat(
                         choice.own().map(any -> self).stream(),
-                        choice.others().stream().map(SniClaimingNode::node))
+                        choice.others().stream().map(SniAdvertisingNode::node))
                 .toList();
         if (foreign().isEmpty() && choice.isKeptOut()) {
             return choice.own()
@@ -173,7 +176,7 @@ record SniRouterBuilder(
                         owner.claim().kind(),
                         owner.claim().rule(),
                         nodes,
-                        target().map(SniClaimingNode::node),
+                        target().map(SniAdvertisingNode::node),
                         target().isPresent() ? "" : whyNoTarget()));
     }
 
@@ -183,11 +186,11 @@ record SniRouterBuilder(
 
     /** Returns the state of each copy; empty if the name stays at home, or this node is not set up to pass it on. */
     Optional<PassthroughReplicas> copies() {
-        Optional<SniClaim> own = choice.own().filter(SniClaim::isShared);
+        Optional<AdvertisedSniRoute> own = choice.own().filter(AdvertisedSniRoute::isShared);
         if (own.isEmpty() && (choice.own().isPresent() || choice.whyNotPassed().isPresent())) {
             return Optional.empty();
         }
-        Optional<NodeName> chosen = target().map(SniClaimingNode::node);
+        Optional<NodeName> chosen = target().map(SniAdvertisingNode::node);
         List<PassthroughReplicas.Copy> all = Stream.concat(
                         own.map(claim -> ownCopy(claim, chosen.isEmpty() && !choice.isKeptOut())).stream(),
                         choice.others().stream()
@@ -205,10 +208,11 @@ record SniRouterBuilder(
 
     /** A connection goes to one node as a whole, so its requests cannot reach paths that only another node has. */
     private Optional<String> split() {
-        Map<NodeName, SniClaim> claims = new TreeMap<>();
+        Map<NodeName, AdvertisedSniRoute> claims = new TreeMap<>();
         choice.own().ifPresent(claim -> claims.put(choice.fleet().self(), claim));
         choice.others().forEach(other -> claims.put(other.node(), other.claim()));
-        claims.values().removeIf(claim -> !claim.isShared() || claim.kind() != SniClaim.Kind.CLIENT_CERTIFICATE);
+        claims.values()
+                .removeIf(claim -> !claim.isShared() || claim.kind() != AdvertisedSniRoute.Kind.CLIENT_CERTIFICATE);
         return claims.values().stream().anyMatch(one -> claims.values().stream().anyMatch(one::hasOtherPathsThan))
                 ? Optional.of(claims.entrySet().stream()
                         .map(one -> one.getKey() + " has the router "
@@ -217,20 +221,20 @@ record SniRouterBuilder(
                 : Optional.empty();
     }
 
-    private PassthroughReplicas.Copy ownCopy(SniClaim claim, boolean chosen) {
+    private PassthroughReplicas.Copy ownCopy(AdvertisedSniRoute claim, boolean chosen) {
         NodeName self = choice.fleet().self();
         boolean drained = choice.fleet().outages().isDrained(self, choice.name());
-        boolean down = claim.standing() == SniClaim.Standing.DOWN && !drained;
+        boolean down = claim.standing() == AdvertisedSniRoute.Standing.DOWN && !drained;
         return new PassthroughReplicas.Copy(
                 self,
                 down ? BackendVerdict.Status.DOWN : BackendVerdict.Status.UP,
                 drained,
                 chosen,
-                chosen && claim.kind() == SniClaim.Kind.TCP,
+                chosen && claim.kind() == AdvertisedSniRoute.Kind.TCP,
                 down ? CONTAINER_DOWN : "Traefik has loaded its router " + claim.router());
     }
 
-    private PassthroughReplicas.Copy copy(SniClaimingNode owner, Optional<NodeName> chosen) {
+    private PassthroughReplicas.Copy copy(SniAdvertisingNode owner, Optional<NodeName> chosen) {
         UnavailablePassthroughReplicas outages = choice.fleet().outages();
         boolean drained = outages.isDrained(owner.node(), choice.name());
         boolean gets = chosen.equals(Optional.of(owner.node()));
@@ -240,7 +244,7 @@ record SniRouterBuilder(
         if (outages.isUnreachable(owner)) {
             return copy.apply(BackendVerdict.Status.DOWN, "the Traefik of " + owner.node() + " does not answer");
         }
-        if (owner.is(SniClaim.Standing.DOWN) && !drained) {
+        if (owner.is(AdvertisedSniRoute.Standing.DOWN) && !drained) {
             return copy.apply(BackendVerdict.Status.DOWN, CONTAINER_DOWN);
         }
         if (chosen.isEmpty() && choice.own().isEmpty() && choice.wanted().contains(owner)) {
@@ -251,9 +255,9 @@ record SniRouterBuilder(
                 owner.node() + " reports its router " + owner.claim().router());
     }
 
-    private String whyOutOfTurn(SniClaimingNode first) {
+    private String whyOutOfTurn(SniAdvertisingNode first) {
         if (choice.own()
-                .filter(claim -> claim.kind() == SniClaim.Kind.CLIENT_CERTIFICATE)
+                .filter(claim -> claim.kind() == AdvertisedSniRoute.Kind.CLIENT_CERTIFICATE)
                 .isPresent()) {
             return "Traefik always routes an mTLS host to its own node's container, although the copy on "
                     + first.node() + " is older and should be the only active one";
@@ -261,7 +265,7 @@ record SniRouterBuilder(
         return choice.whyNotPassed().orElseGet(() -> lacking(first));
     }
 
-    private String lacking(SniClaimingNode owner) {
+    private String lacking(SniAdvertisingNode owner) {
         if (!isIn(portTests.trusting(), owner)) {
             return unproven(owner);
         }
@@ -275,7 +279,7 @@ record SniRouterBuilder(
                         + " at most three nodes; start Outrider on that node, or remove that node from services.yaml";
     }
 
-    private String unproven(SniClaimingNode owner) {
+    private String unproven(SniAdvertisingNode owner) {
         String address = owner.testedPort()
                 .map(testedPort -> testedPort.address().toString())
                 .orElse("its address");

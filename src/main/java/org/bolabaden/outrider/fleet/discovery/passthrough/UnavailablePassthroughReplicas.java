@@ -35,15 +35,15 @@ public record UnavailablePassthroughReplicas(
     public record Copy(NodeName node, SniName name) {}
 
     /** Returns another node's claim as this node treats it. */
-    SniClaim judged(NodeName node, SniClaim claim) {
+    AdvertisedSniRoute judged(NodeName node, AdvertisedSniRoute claim) {
         if (waiting.containsKey(new Copy(node, claim.name()))) {
-            return claim.with(SniClaim.Standing.KEPT, claim.since());
+            return claim.with(AdvertisedSniRoute.Standing.KEPT, claim.since());
         }
         return isDrained(node, claim.name()) ? claim.down() : claim;
     }
 
     /** Returns why the claimant gets no connections for now; empty if it does not wait for a stopped owner. */
-    Optional<String> whyWaiting(SniClaimingNode rival) {
+    Optional<String> whyWaiting(SniAdvertisingNode rival) {
         return Optional.ofNullable(
                         waiting.get(new Copy(rival.node(), rival.claim().name())))
                 .map(owner -> "the container on " + rival.node()
@@ -65,7 +65,7 @@ public record UnavailablePassthroughReplicas(
                                 .anyMatch(drained::contains));
     }
 
-    boolean isUnreachable(SniClaimingNode owner) {
+    boolean isUnreachable(SniAdvertisingNode owner) {
         return dead.contains(owner.node())
                 || owner.testedPort().filter(silent::contains).isPresent();
     }

@@ -7,7 +7,7 @@
  * proven to believe that address, and none without that node's {@linkplain SniForwardingLeases lease}, which rules out loops.
  *
  * <ul>
- *   <li>As an owner, {@code LocalSniClaims} sorts the routers into claims and unshared routers.
+ *   <li>As an owner, {@code LocalSniRouteClassifier} sorts the routers into claims and unshared routers.
  *   <li>As the visitor's node, {@code SniRouteDecision} picks the owner of each name, and {@code PassthroughPlan} makes the routers.
  *   <li>{@code ActiveStandbySniRelayRouting} leads {@code one-at-a-time} names through HAProxy, which ends their sessions when the turn passes.
  *   <li>{@code PassthroughStateCollector} has the threads' state, and writes the files.

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.Event;
@@ -24,8 +24,8 @@ public record AccessControlMismatch(FleetWideRoute route) {
                 .filter(route -> route.owners().size() > 1 && route.route().login() && !route.isGone())
                 .filter(route -> route.owners().values().stream()
                                 .map(AdvertisedRoute::protection)
-                                .filter(Claim.Guard::isNamed)
-                                .map(Claim.Guard::named)
+                                .filter(HostOrPortClaim.Guard::isNamed)
+                                .map(HostOrPortClaim.Guard::named)
                                 .distinct()
                                 .count()
                         > 1)

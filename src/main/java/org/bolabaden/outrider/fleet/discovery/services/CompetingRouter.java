@@ -34,9 +34,9 @@ public record CompetingRouter(String rule, int priority, Kind kind) {
     }
 
     /** Returns all routers for one host at one entry point, as this node sees them. */
-    static List<CompetingRouter> of(NodeName self, EntryPointScheme scheme, HostNameRouters host) {
+    static List<CompetingRouter> of(NodeName self, EntryPointScheme scheme, FleetRoutersForHostName host) {
         List<NodeRouteAdvertisement.HomeRouter> refused =
-                new LocalOnlyDenyRules(self, host).refused(scheme).toList();
+                new PeerOnlyRouterDenyRules(self, host).refused(scheme).toList();
         Stream<CompetingRouter> routes = host.routes().entrySet().stream()
                 .flatMap(node -> node.getValue().stream()
                         .flatMap(route -> route.variant(scheme).stream()

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
 
 /**
@@ -53,6 +53,7 @@ public record DiscoveredBackend(
 
     /** Returns false if its check only connects to the owner's Traefik, since no request may or can reach the container. */
     public boolean isAsked() {
-        return !(backend.check() instanceof Check.Tls || backend.check() instanceof Check.Tcp);
+        return !(backend.check() instanceof HealthCheckDefinition.Tls
+                || backend.check() instanceof HealthCheckDefinition.Tcp);
     }
 }

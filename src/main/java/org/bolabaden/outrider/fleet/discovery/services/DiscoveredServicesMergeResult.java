@@ -11,8 +11,8 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -21,13 +21,13 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
-import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.HaproxyToLocalTraefikHop;
+import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
-import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
@@ -67,10 +67,11 @@ public record DiscoveredServicesMergeResult(
      * @param files the registry of services.yaml, with the services of Outrider's own labels
      */
     public static DiscoveredServicesMergeResult of(
-            NodeSettings settings, Registry files, Input known, ForwardingMethodSelector hops, FleetWideRoutes all) {
+            NodeSettings settings, Registry files, Input known, HopProtocolSelector hops, FleetWideRoutes all) {
         HostNameOwnershipRules owners = new HostNameOwnershipRules(files, known.nodes());
         RejectedHostClaimHandler refused = new RejectedHostClaimHandler(hops.self(), all.routes(), all.refused());
-        Map<HostNameOrWildcard, HostNameRouters> hosts = HostNameRouters.byHost(hops.self(), hops.offers());
+        Map<HostNameOrWildcard, FleetRoutersForHostName> hosts =
+                FleetRoutersForHostName.byHost(hops.self(), hops.offers());
         refused.removeFrom(hosts);
         TcpRouterHosts tcp = TcpRouterHosts.of(hops.self(), hops.offers(), hosts);
         HostPatternExclusions patterns = new HostPatternExclusions(hops.self(), hops.offers(), files, all.refused());
@@ -80,7 +81,7 @@ public record DiscoveredServicesMergeResult(
         List<UnforwardablePeerRoute> unserved =
                 new ArrayList<>(refused.unserved().toList());
         for (FleetWideRoute shared : all.routes()) {
-            List<RouteForwardingPlan> variants = new ArrayList<>();
+            List<ForwardingRouterSettings> variants = new ArrayList<>();
             tcp.unserved(hops.self(), shared).forEach(yielded::add);
             for (EntryPointScheme scheme : EntryPointScheme.values()) {
                 if (tcp.take(shared.route().host(), scheme)) {
@@ -106,7 +107,7 @@ public record DiscoveredServicesMergeResult(
         Stream<NodeForwardingConfig.Closed> shadows = hosts.entrySet().stream()
                 .filter(host -> !host.getValue().home().isEmpty()
                         && owners.isLeftToLabels(host.getKey().text()))
-                .flatMap(host -> new LocalOnlyDenyRules(hops.self(), host.getValue()).closed());
+                .flatMap(host -> new PeerOnlyRouterDenyRules(hops.self(), host.getValue()).closed());
         List<NodeForwardingConfig.Closed> closed = distinct(Stream.concat(
                         unserved.stream()
                                 .map(UnforwardablePeerRoute::requests)
@@ -129,14 +130,14 @@ public record DiscoveredServicesMergeResult(
                 || all.routes().stream()
                         .map(FleetWideRoute::route)
                         .noneMatch(route -> route.rule().equals(requests.rule())
-                                && route.protection().equals(Claim.Guard.NONE));
+                                && route.protection().equals(HostOrPortClaim.Guard.NONE));
     }
 
     /** Adds the TLS options that the host has at its owners, if this node defines them and they ask for no client certificate. */
     private static NodeForwardingConfig.Closed withOwnersOptions(
             NodeForwardingConfig.Closed closed,
-            Map<HostNameOrWildcard, HostNameRouters> hosts,
-            ForwardingMethodSelector hops) {
+            Map<HostNameOrWildcard, FleetRoutersForHostName> hosts,
+            HopProtocolSelector hops) {
         if (closed.scheme() != EntryPointScheme.HTTPS) {
             return closed;
         }
@@ -163,10 +164,7 @@ public record DiscoveredServicesMergeResult(
     }
 
     private static NodeForwardingConfig forwarding(
-            NodeSettings settings,
-            ForwardingMethodSelector hops,
-            List<NodeForwardingConfig.Closed> closed,
-            Input known) {
+            NodeSettings settings, HopProtocolSelector hops, List<NodeForwardingConfig.Closed> closed, Input known) {
         List<NodeForwardingConfig.Target> targets = hops.targets();
         Optional<DiscoverySettings> listening = targets.isEmpty() ? Optional.empty() : settings.discovery();
         return new NodeForwardingConfig(

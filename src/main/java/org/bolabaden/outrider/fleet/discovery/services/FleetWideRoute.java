@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
@@ -25,7 +25,7 @@ public record FleetWideRoute(
         Map<NodeName, AdvertisedRoute> owners,
         Map<NodeName, AdvertisedRoute> apart,
         List<NodeName> listed,
-        ReplicaMode copies) {
+        ReplicaTrafficPolicy copies) {
     /** Returns the first owner's offer. All owners agree in everything that matters. */
     public AdvertisedRoute route() {
         return owners.values().iterator().next();

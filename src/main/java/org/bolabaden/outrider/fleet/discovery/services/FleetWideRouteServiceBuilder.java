@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.DiscoveredHostnameSettings;
+import org.bolabaden.outrider.config.registry.DiscoveredServiceBackendFactory;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.TraefikHopBackendFactory;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.HostName;
@@ -38,10 +38,10 @@ import org.bolabaden.outrider.support.names.HostName;
 record FleetWideRouteServiceBuilder(
         NodeSettings settings,
         DiscoveryRules rules,
-        ForwardingMethodSelector hops,
+        HopProtocolSelector hops,
         Map<String, RouteUpstreamContainer> containers) {
 
-    Service of(FleetWideRoute shared, List<RouteForwardingPlan> variants) {
+    Service of(FleetWideRoute shared, List<ForwardingRouterSettings> variants) {
         DiscoveredHostnameSettings wanted = rules.of(shared.route().host().text());
         Map<BackendId, Backend> backends = new LinkedHashMap<>();
         shared.owners().forEach((node, own) -> {
@@ -77,8 +77,8 @@ record FleetWideRouteServiceBuilder(
         NodeRouteAdvertisement nodeOffers = Objects.requireNonNull(hops.offers().get(node));
         String asked = askedName(own, wanted);
         boolean here = node.equals(hops.self());
-        Backend through = TraefikHopBackendFactory.of(
-                new TraefikHopBackendFactory.Asked(
+        Backend through = DiscoveredServiceBackendFactory.of(
+                new DiscoveredServiceBackendFactory.Asked(
                         name,
                         asked,
                         own.path()
@@ -100,7 +100,7 @@ record FleetWideRouteServiceBuilder(
         return Optional.ofNullable(containers.get(own.key()))
                 .filter(container -> here && container.login() && !DiscoveredBackend.isWatched(through))
                 .flatMap(RouteUpstreamContainer::address)
-                .map(port -> TraefikHopBackendFactory.asking(through, port))
+                .map(port -> DiscoveredServiceBackendFactory.asking(through, port))
                 .orElse(through);
     }
 
@@ -119,7 +119,7 @@ record FleetWideRouteServiceBuilder(
     }
 
     private DiscoveredRoute route(
-            FleetWideRoute shared, List<RouteForwardingPlan> variants, DiscoveredHostnameSettings wanted) {
+            FleetWideRoute shared, List<ForwardingRouterSettings> variants, DiscoveredHostnameSettings wanted) {
         AdvertisedRoute first = shared.route();
         return new DiscoveredRoute(
                 first.router(),

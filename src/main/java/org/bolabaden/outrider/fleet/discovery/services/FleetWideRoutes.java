@@ -14,13 +14,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
@@ -42,18 +42,19 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
      * @param owners the result of the contest between both kinds of label
      * @param files the registry of services.yaml, with the services of Outrider's own labels
      */
-    public static FleetWideRoutes of(Map<Claim, AdvertisedRoute> offered, HostNameOwnership owners, Registry files) {
+    public static FleetWideRoutes of(
+            Map<HostOrPortClaim, AdvertisedRoute> offered, HostNameOwnership owners, Registry files) {
         HostNameOwnership ownership = owners.ofTraefik();
         Map<HostNameOrWildcard, List<RejectedHostNameClaim>> refused = ownership.refused().stream()
                 .collect(Collectors.groupingBy(refusal -> refusal.claim().host()));
-        Map<HostNameOrWildcard, ReplicaMode> copies = copies(ownership);
+        Map<HostNameOrWildcard, ReplicaTrafficPolicy> copies = copies(ownership);
         Set<ServiceName> taken = new HashSet<>(files.services().keySet());
         List<FleetWideRoute> routes = new ArrayList<>();
-        for (List<Claim> twins : oldestFirst(ownership)) {
+        for (List<HostOrPortClaim> twins : oldestFirst(ownership)) {
             HostNameOrWildcard host = twins.getFirst().host();
             ServiceName name = name(offer(oldest(twins), offered), taken);
             taken.add(name);
-            ReplicaMode said = Objects.requireNonNull(copies.get(host));
+            ReplicaTrafficPolicy said = Objects.requireNonNull(copies.get(host));
             routes.add(new FleetWideRoute(
                     name,
                     byNode(twins, offered, said.takesTurns() ? new LinkedHashMap<>() : new TreeMap<>()),
@@ -61,7 +62,7 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
                     refused.getOrDefault(host, List.of()).stream()
                                     .anyMatch(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.SECOND_COPY
                                             && refusal.claim().hasRuleOf(twins.getFirst()))
-                            ? twins.stream().map(Claim::node).toList()
+                            ? twins.stream().map(HostOrPortClaim::node).toList()
                             : files.discovery().of(host.text()).nodes(),
                     said));
         }
@@ -70,30 +71,30 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
     }
 
     /** Returns each host's setting for copies. The strictest setting of any owner holds for all routes of the host. */
-    private static Map<HostNameOrWildcard, ReplicaMode> copies(HostNameOwnership ownership) {
-        Map<HostNameOrWildcard, ReplicaMode> copies = new HashMap<>();
+    private static Map<HostNameOrWildcard, ReplicaTrafficPolicy> copies(HostNameOwnership ownership) {
+        Map<HostNameOrWildcard, ReplicaTrafficPolicy> copies = new HashMap<>();
         ownership.served().stream()
                 .flatMap(List::stream)
-                .forEach(claim -> copies.merge(claim.host(), claim.copies(), ReplicaMode::stricter));
+                .forEach(claim -> copies.merge(claim.host(), claim.copies(), ReplicaTrafficPolicy::stricter));
         return copies;
     }
 
     /** Orders the routes by age. The older route gets the shorter name, so that a new route renames no service. */
-    private static List<List<Claim>> oldestFirst(HostNameOwnership ownership) {
+    private static List<List<HostOrPortClaim>> oldestFirst(HostNameOwnership ownership) {
         return ownership.served().stream()
-                .sorted(Comparator.comparing(FleetWideRoutes::oldest, Claim.OLDEST_FIRST))
+                .sorted(Comparator.comparing(FleetWideRoutes::oldest, HostOrPortClaim.OLDEST_FIRST))
                 .toList();
     }
 
-    private static Claim oldest(List<Claim> twins) {
-        return twins.stream().min(Claim.OLDEST_FIRST).orElseThrow();
+    private static HostOrPortClaim oldest(List<HostOrPortClaim> twins) {
+        return twins.stream().min(HostOrPortClaim.OLDEST_FIRST).orElseThrow();
     }
 
     /**
      * Returns the claims of containers that have the same rule as these twins, but were refused the host name.
      * Containers on dead nodes that have been replaced are left out.
      */
-    private static List<Claim> apart(List<Claim> twins, List<RejectedHostNameClaim> refused) {
+    private static List<HostOrPortClaim> apart(List<HostOrPortClaim> twins, List<RejectedHostNameClaim> refused) {
         return refused.stream()
                 .filter(refusal -> refusal.kind() != RejectedHostNameClaim.Kind.REPLACED)
                 .filter(refusal -> refusal.holder().map(twins::contains).orElse(true))
@@ -103,13 +104,15 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
     }
 
     private static Map<NodeName, AdvertisedRoute> byNode(
-            List<Claim> claims, Map<Claim, AdvertisedRoute> offered, Map<NodeName, AdvertisedRoute> into) {
+            List<HostOrPortClaim> claims,
+            Map<HostOrPortClaim, AdvertisedRoute> offered,
+            Map<NodeName, AdvertisedRoute> into) {
         claims.forEach(claim -> into.putIfAbsent(claim.node(), offer(claim, offered)));
         return into;
     }
 
     /** Returns the route behind a claim. If the claim was split by scheme, it returns that part of the route. */
-    private static AdvertisedRoute offer(Claim claim, Map<Claim, AdvertisedRoute> offered) {
+    private static AdvertisedRoute offer(HostOrPortClaim claim, Map<HostOrPortClaim, AdvertisedRoute> offered) {
         AdvertisedRoute whole = offered.get(claim);
         if (whole != null) {
             return whole;

@@ -20,10 +20,10 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
+import org.bolabaden.outrider.fleet.discovery.passthrough.AdvertisedSniRoute;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniNameReservation;
-import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
@@ -170,7 +170,7 @@ record HostPatternExclusions(
     }
 
     private boolean isWithheld(NodeName node, AdvertisedRoute route, Ranked router) {
-        boolean guarded = !route.protection().equals(Claim.Guard.NONE);
+        boolean guarded = !route.protection().equals(HostOrPortClaim.Guard.NONE);
         return isServed(node, route)
                 ? guarded && !isNear(priority(route, router), router)
                 : guarded || !isServed(route.rule());
@@ -213,7 +213,7 @@ record HostPatternExclusions(
 
     private static Stream<Rule> withoutOurTls(NodeRouteAdvertisement said) {
         Stream<String> passed = Stream.concat(
-                        said.passed().claims().stream().map(SniClaim::name),
+                        said.passed().claims().stream().map(AdvertisedSniRoute::name),
                         said.passed().stopped().stream().map(SniNameReservation::name))
                 .filter(name -> name.port() == SniName.VISITORS)
                 .map(SniName::host);

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
@@ -34,7 +34,7 @@ public record RejectedHostClaimHandler(
      * Removes the routes of other nodes for which this node has no router, so that they do not affect the priorities of
      * its other routers.
      */
-    void removeFrom(Map<HostNameOrWildcard, HostNameRouters> hosts) {
+    void removeFrom(Map<HostNameOrWildcard, FleetRoutersForHostName> hosts) {
         refused.stream()
                 .filter(refusal -> !refusal.claim().node().equals(self))
                 .filter(refusal -> switch (refusal.kind()) {
@@ -66,7 +66,7 @@ public record RejectedHostClaimHandler(
                         Math.clamp(own.priority() + 1L, Integer.MIN_VALUE, Integer.MAX_VALUE)));
     }
 
-    private boolean wouldBeOpened(Claim claim) {
+    private boolean wouldBeOpened(HostOrPortClaim claim) {
         return claim.isGuarded()
                 && !claim.requests().all()
                 && !claim.node().equals(self)
@@ -76,7 +76,7 @@ public record RejectedHostClaimHandler(
                                 && route.rule().equals(claim.requests().rule()));
     }
 
-    private static Stream<NodeForwardingConfig.Closed> closed(Claim claim) {
+    private static Stream<NodeForwardingConfig.Closed> closed(HostOrPortClaim claim) {
         return claim.requests().priorities().entrySet().stream()
                 .map(variant -> new NodeForwardingConfig.Closed(
                         claim.host(), claim.requests().rule(), variant.getKey(), variant.getValue()));

@@ -10,16 +10,16 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
+import org.bolabaden.outrider.fleet.discovery.advertised.XForwardedForHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.HopUnavailableReasons;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 
@@ -30,17 +30,17 @@ import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
  * if it reaches the same owners and at least one more.
  */
 record RouteForwardingPlanner(
-        ForwardingMethodSelector hops,
+        HopProtocolSelector hops,
         FleetWideRoute shared,
         EntryPointScheme scheme,
-        HostNameRouters host,
+        FleetRoutersForHostName host,
         HostPatternExclusions patterns) {
 
     /**
      * Returns how this node serves the route at this entry point. It is empty if no owner serves that scheme, or this
      * node has no container and may reach no owner.
      */
-    Optional<RouteForwardingPlan> variant() {
+    Optional<ForwardingRouterSettings> variant() {
         List<NodeName> proxy = others().filter(node ->
                         hops.goesByProxy(entryPoint(node)) && barred(node).isEmpty())
                 .toList();
@@ -57,7 +57,7 @@ record RouteForwardingPlanner(
         return Stream.concat(reached.stream(), Stream.of(hops.self()))
                 .flatMap(node -> offered(node).stream())
                 .findFirst()
-                .map(first -> new RouteForwardingPlan(
+                .map(first -> new ForwardingRouterSettings(
                         scheme,
                         shared.displaces(hops.self()) ? above.orElse(below) : below,
                         above,
@@ -68,8 +68,10 @@ record RouteForwardingPlanner(
                         priorities.guard(shared).map(guard -> guard.without(others)),
                         edges(reached),
                         !byProxy
-                                ? RouteForwardingPlan.HopKind.HEADERS
-                                : isPool() ? RouteForwardingPlan.HopKind.PROXY_POOL : RouteForwardingPlan.HopKind.PROXY,
+                                ? ForwardingRouterSettings.HopKind.HEADERS
+                                : isPool()
+                                        ? ForwardingRouterSettings.HopKind.PROXY_POOL
+                                        : ForwardingRouterSettings.HopKind.PROXY,
                         patterns.withheld(ranked)));
     }
 
@@ -134,8 +136,8 @@ record RouteForwardingPlanner(
     private Optional<String> unknown(NodeName node) {
         return offered(node)
                 .map(AdvertisedRouter::needs)
-                .filter(needs -> needs.level() == NonProxyProtocolHopConditions.Level.UNKNOWN)
-                .map(NonProxyProtocolHopConditions::cause);
+                .filter(needs -> needs.level() == XForwardedForHopRequirements.Level.UNKNOWN)
+                .map(XForwardedForHopRequirements::cause);
     }
 
     private Map<NodeName, URI> edges(List<NodeName> reached) {

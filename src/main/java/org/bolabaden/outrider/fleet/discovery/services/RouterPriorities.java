@@ -7,7 +7,7 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouteValidator;
@@ -38,7 +38,7 @@ record RouterPriorities(
     /**
      * Collects the routers of all nodes that compete for one host name, so that priorities can be chosen among them.
      */
-    static RouterPriorities of(NodeName self, EntryPointScheme scheme, HostNameRouters host) {
+    static RouterPriorities of(NodeName self, EntryPointScheme scheme, FleetRoutersForHostName host) {
         List<AdvertisedRoute> labels = host.routesOf(self).stream()
                 .filter(route -> route.variant(scheme).isPresent())
                 .toList();
@@ -125,7 +125,7 @@ record RouterPriorities(
      * Returns the router, ranked above the local container's, that refuses requests from nodes which did not handle the
      * visitor's address as the route requires; empty if the route does not depend on that address.
      */
-    Optional<RouteForwardingPlan.Guard> guard(FleetWideRoute shared) {
+    Optional<ForwardingRouterSettings.Guard> guard(FleetWideRoute shared) {
         return own(shared)
                 .flatMap(label -> label.variant(scheme))
                 .filter(variant -> variant.needs().terms().matter())
@@ -141,7 +141,7 @@ record RouterPriorities(
                                     .noneMatch(router -> router.rule().equals(rule)))
                             .distinct()
                             .toList();
-                    return new RouteForwardingPlan.Guard(
+                    return new ForwardingRouterSettings.Guard(
                             priority, variant.needs().terms(), except);
                 });
     }

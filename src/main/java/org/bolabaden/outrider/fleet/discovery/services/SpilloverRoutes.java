@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
-import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
+import org.bolabaden.outrider.fleet.discovery.advertised.XForwardedForHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.hops.HaproxyToLocalTraefikHop;
+import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
 
 /**
@@ -25,7 +25,7 @@ import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer
  * @param containers this node's containers, by the keys of their routes
  */
 record SpilloverRoutes(
-        NodeSettings settings, ForwardingMethodSelector hops, Map<String, RouteUpstreamContainer> containers) {
+        NodeSettings settings, HopProtocolSelector hops, Map<String, RouteUpstreamContainer> containers) {
 
     /** Returns the value of {@link NodeForwardingConfig#waysBack}. */
     Map<ServiceName, List<NodeForwardingConfig.Target>> of(
@@ -63,11 +63,11 @@ record SpilloverRoutes(
         return !template.kind().equals(template.input());
     }
 
-    private Optional<NodeForwardingConfig.Target> wayBack(AdvertisedRoute own, RouteForwardingPlan variant) {
+    private Optional<NodeForwardingConfig.Target> wayBack(AdvertisedRoute own, ForwardingRouterSettings variant) {
         return own.variant(variant.scheme())
                 .filter(_ -> variant.above().isPresent() && !variant.edges().isEmpty())
-                .filter(offered -> variant.hopKind() != RouteForwardingPlan.HopKind.HEADERS
-                        || (offered.needs().level() == NonProxyProtocolHopConditions.Level.NOTHING
+                .filter(offered -> variant.hopKind() != ForwardingRouterSettings.HopKind.HEADERS
+                        || (offered.needs().level() == XForwardedForHopRequirements.Level.NOTHING
                                 && !offered.needs().excused()))
                 .flatMap(_ -> new HaproxyToLocalTraefikHop(hops).besideOwners(variant));
     }

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
+import org.bolabaden.outrider.fleet.discovery.passthrough.AdvertisedSniRoute;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
@@ -23,13 +23,13 @@ public record TcpRouterHosts(Set<String> hosts) {
     static TcpRouterHosts of(
             NodeName self,
             Map<NodeName, NodeRouteAdvertisement> offers,
-            Map<HostNameOrWildcard, HostNameRouters> http) {
+            Map<HostNameOrWildcard, FleetRoutersForHostName> http) {
         Set<String> hosts = new HashSet<>();
         offers.forEach((node, nodeOffers) -> nodeOffers.passed().claims().stream()
                 .filter(claim -> claim.name().port() == SniName.VISITORS)
                 .filter(claim -> node.equals(self)
-                        ? claim.kind() == SniClaim.Kind.TCP
-                        : claim.standing() != SniClaim.Standing.OWN
+                        ? claim.kind() == AdvertisedSniRoute.Kind.TCP
+                        : claim.standing() != AdvertisedSniRoute.Standing.OWN
                                 && Optional.ofNullable(http.get(new HostNameOrWildcard(
                                                 claim.name().host())))
                                         .filter(host -> outranks(host, claim, self))
@@ -42,8 +42,8 @@ public record TcpRouterHosts(Set<String> hosts) {
      * Returns true if a node has an HTTPS router for the host that Traefik prefers to a TCP router. The host's TLS
      * connections are then not passed through to the node that claims them.
      */
-    private static boolean outranks(HostNameRouters host, SniClaim claim, NodeName self) {
-        boolean ofAnyNode = claim.kind() == SniClaim.Kind.TCP;
+    private static boolean outranks(FleetRoutersForHostName host, AdvertisedSniRoute claim, NodeName self) {
+        boolean ofAnyNode = claim.kind() == AdvertisedSniRoute.Kind.TCP;
         return (ofAnyNode ? host.allHome() : host.homeOf(self).stream()).anyMatch(TcpRouterHosts::servesHttps)
                 || (ofAnyNode ? host.allRoutes() : host.routesOf(self).stream()).anyMatch(TcpRouterHosts::servesHttps);
     }

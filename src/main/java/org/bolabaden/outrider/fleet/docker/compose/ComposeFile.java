@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
-import org.bolabaden.outrider.config.registry.yaml.Yaml;
+import org.bolabaden.outrider.config.registry.yaml.YamlNode;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.support.observe.TextFileDecoder;
@@ -50,7 +50,7 @@ record ComposeFile(Path path, JsonNode tree, Map<String, String> places, List<St
         // Outrider's own YAML reader reports mistakes with their place. It refuses multi-line values, which Compose
         // accepts, so a second parser builds the tree.
         ErrorCollector mistakes = new ErrorCollector();
-        Optional<Yaml> root = new YamlReader(mistakes, key -> true).read(file);
+        Optional<YamlNode> root = new YamlReader(mistakes, key -> true).read(file);
         JsonNode tree;
         try {
             if (root.isEmpty()) {
@@ -67,8 +67,8 @@ record ComposeFile(Path path, JsonNode tree, Map<String, String> places, List<St
         }
         String name = String.valueOf(file.path().getFileName());
         Map<String, String> places = new HashMap<>();
-        if (root.orElseThrow() instanceof Yaml.Mapping top
-                && top.find("services").map(Yaml.Entry::value).orElse(top) instanceof Yaml.Mapping services) {
+        if (root.orElseThrow() instanceof YamlNode.Mapping top
+                && top.find("services").map(YamlNode.Entry::value).orElse(top) instanceof YamlNode.Mapping services) {
             services.entries()
                     .forEach(one -> places.put(
                             one.key().text(), name + ":" + one.key().place().line()));

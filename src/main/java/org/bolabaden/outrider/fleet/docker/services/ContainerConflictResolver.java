@@ -21,11 +21,11 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.election.ElectionOutcome;
-import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
-import org.bolabaden.outrider.fleet.ownership.ImplicitReplicaPool;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.fleet.ownership.UndeclaredReplicaPool;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
 /**
@@ -52,8 +52,8 @@ public final class ContainerConflictResolver {
         this.hosts = Stream.concat(
                         hostOwners.served().stream().flatMap(List::stream),
                         hostOwners.refused().stream().map(RejectedHostNameClaim::claim))
-                .filter(claim -> claim.source() == Claim.Source.TRAEFIK)
-                .map(Claim::host)
+                .filter(claim -> claim.source() == HostOrPortClaim.Source.TRAEFIK)
+                .map(HostOrPortClaim::host)
                 .map(HostNameOrWildcard::text)
                 .collect(Collectors.toSet());
         registry.services()
@@ -162,14 +162,14 @@ public final class ContainerConflictResolver {
     }
 
     /** Returns the services whose copies on several nodes share the clients, although no label asks for that. */
-    public List<ImplicitReplicaPool> unaskedPools() {
+    public List<UndeclaredReplicaPool> unaskedPools() {
         return named.entrySet().stream()
                 .filter(one -> one.getValue().runs() && !one.getValue().copies().isSaid())
-                .map(one -> new ImplicitReplicaPool(
+                .map(one -> new UndeclaredReplicaPool(
                         new ServiceName(one.getKey()),
                         one.getKey(),
                         one.getValue().nodes(),
-                        ImplicitReplicaPool.Labels.OF_OUTRIDER))
+                        UndeclaredReplicaPool.Labels.OF_OUTRIDER))
                 .filter(pool -> pool.nodes().size() > 1)
                 .toList();
     }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.election.ApplicationCopyId;
@@ -89,8 +89,8 @@ record ContainerReplicaSet(List<Member> members, Instant since) {
     }
 
     /** Returns the strictest setting for copies that any of the containers has. */
-    ReplicaMode copies() {
-        return ReplicaMode.strictest(
+    ReplicaTrafficPolicy copies() {
+        return ReplicaTrafficPolicy.strictest(
                 members.stream().map(member -> member.offer().copies()));
     }
 

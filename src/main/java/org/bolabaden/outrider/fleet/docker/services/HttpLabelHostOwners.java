@@ -9,9 +9,9 @@ import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 
 /**
@@ -51,10 +51,10 @@ public record HttpLabelHostOwners(
     }
 
     private static boolean isBetweenKinds(RejectedHostNameClaim refusal) {
-        Claim.Source loser = refusal.claim().source();
+        HostOrPortClaim.Source loser = refusal.claim().source();
         return switch (refusal.kind()) {
             case CONTESTED -> refusal.holder().orElseThrow().source() != loser;
-            case GUARDED -> loser == Claim.Source.OUTRIDER;
+            case GUARDED -> loser == HostOrPortClaim.Source.OUTRIDER;
             case WRITTEN, NOT_LISTED, NODE_NAME, REPLACED, SECOND_COPY -> false;
         };
     }
@@ -64,7 +64,7 @@ public record HttpLabelHostOwners(
         List<RejectedHostNameClaim> contested = contested();
         return refusals.stream()
                 .filter(refusal -> contested.contains(refusal)
-                        || (refusal.claim().source() == Claim.Source.OUTRIDER
+                        || (refusal.claim().source() == HostOrPortClaim.Source.OUTRIDER
                                 && refusal.kind() != RejectedHostNameClaim.Kind.WRITTEN))
                 .map(refusal -> new NotReached(
                         refusal.claim().description(), refusal.claim().host().text(), refusal.reason()))

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.support.files.UnknownJsonKeys;
 
@@ -71,7 +71,7 @@ public final class PublishedServicesJson {
                                     : Optional.empty(),
                             Optional.ofNullable(one.path("project").textValue()),
                             one.has("since") ? Instant.parse(one.path("since").asText()) : Instant.EPOCH,
-                            ReplicaMode.reported(one.path("copies").asText()),
+                            ReplicaTrafficPolicy.reported(one.path("copies").asText()),
                             one.path("public").booleanValue(),
                             UnknownJsonKeys.beyond(one, KEYS)))
                     .filter(PublishedPortService::canBe);

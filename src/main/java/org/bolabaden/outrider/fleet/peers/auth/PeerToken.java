@@ -6,7 +6,7 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
-import org.bolabaden.outrider.support.files.FileChangeStamp;
+import org.bolabaden.outrider.support.files.FileAttributesFingerprint;
 import org.bolabaden.outrider.support.observe.KnownSecretsRedactor;
 import org.bolabaden.outrider.support.secret.SecretFile;
 import org.bolabaden.outrider.support.secret.SecretWarnings;
@@ -23,7 +23,7 @@ public final class PeerToken {
     private final SecureRandom random = new SecureRandom();
     private final LegacyTokenPeers callers = new LegacyTokenPeers(System::nanoTime);
     private @Nullable Loaded last;
-    private Optional<FileChangeStamp> lastVersion = Optional.empty();
+    private Optional<FileAttributesFingerprint> lastVersion = Optional.empty();
 
     /**
      * The token from the file, and the key that is derived from it.
@@ -44,7 +44,7 @@ public final class PeerToken {
      */
     public Loaded read(Path file) throws IOException {
         Instant now = Instant.now();
-        FileChangeStamp version = FileChangeStamp.of(file);
+        FileAttributesFingerprint version = FileAttributesFingerprint.of(file);
         synchronized (this) {
             if (last != null && lastVersion.equals(Optional.of(version))) {
                 // The list of secrets is bounded, and may have dropped this one.

@@ -11,10 +11,10 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniRouteStatus;
-import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
@@ -25,13 +25,13 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 /** Lists the names and ports that containers ask for, on all nodes, with what the decision has refused. Pure. */
 public final class ContainerRequestedHosts {
 
-    private final ForwardingMethodSelector fleet;
+    private final HopProtocolSelector fleet;
     private final ServicesFromOutriderLabels labelled;
     private final Map<String, List<RejectedHostNameClaim>> refusedByHost;
     private final Map<SniName, SniRouteStatus> passed;
 
     public ContainerRequestedHosts(
-            ForwardingMethodSelector fleet,
+            HopProtocolSelector fleet,
             HostNameOwners owners,
             ServicesFromOutriderLabels labelled,
             List<SniRouteStatus> passed) {
@@ -63,7 +63,7 @@ public final class ContainerRequestedHosts {
                                 .filter(node ->
                                         traefik.isEmpty() || !node.getKey().equals(self))
                                 .flatMap(node -> ofTraefik(node.getKey(), node.getValue(), claims)),
-                        rows(claims, claim -> claim.source() == Claim.Source.OUTRIDER))
+                        rows(claims, claim -> claim.source() == HostOrPortClaim.Source.OUTRIDER))
                 .flatMap(Function.identity());
     }
 
@@ -96,7 +96,9 @@ public final class ContainerRequestedHosts {
                                 "for " + router.host(),
                                 Optional.of(atHome(node)))));
         return Stream.of(
-                        rows(claims, claim -> claim.node().equals(node) && claim.source() == Claim.Source.TRAEFIK),
+                        rows(
+                                claims,
+                                claim -> claim.node().equals(node) && claim.source() == HostOrPortClaim.Source.TRAEFIK),
                         home,
                         rows(claims, claim -> claim.node().equals(node) && claim.isPassed()))
                 .flatMap(Function.identity());
@@ -107,11 +109,11 @@ public final class ContainerRequestedHosts {
                 + node + " says why";
     }
 
-    private Stream<RequestedHostOrPort> rows(FleetRouteClaims claims, Predicate<Claim> wanted) {
-        return claims.all().stream().filter(wanted.and(Claim::runs)).flatMap(this::rows);
+    private Stream<RequestedHostOrPort> rows(FleetRouteClaims claims, Predicate<HostOrPortClaim> wanted) {
+        return claims.all().stream().filter(wanted.and(HostOrPortClaim::runs)).flatMap(this::rows);
     }
 
-    private Stream<RequestedHostOrPort> rows(Claim claim) {
+    private Stream<RequestedHostOrPort> rows(HostOrPortClaim claim) {
         RequestedHostOrPort.Source source =
                 switch (claim.source()) {
                     case TRAEFIK, CLIENT_CERTIFICATE -> RequestedHostOrPort.Source.HTTP_ROUTER;
@@ -126,8 +128,8 @@ public final class ContainerRequestedHosts {
     }
 
     /** Returns the ports at which the claim's clients arrive. */
-    static Stream<Integer> ports(Claim claim) {
-        if (claim.source() == Claim.Source.TRAEFIK) {
+    static Stream<Integer> ports(HostOrPortClaim claim) {
+        if (claim.source() == HostOrPortClaim.Source.TRAEFIK) {
             return claim.requests().priorities().keySet().stream().map(ContainerRequestedHosts::port);
         }
         return claim.port() > 0
@@ -135,8 +137,8 @@ public final class ContainerRequestedHosts {
                 : Stream.of(RequestedHostsAndPorts.HTTP, RequestedHostsAndPorts.HTTPS);
     }
 
-    private Optional<String> refusal(Claim claim) {
-        if (claim.sharing() == Claim.Sharing.LOCAL_ONLY) {
+    private Optional<String> refusal(HostOrPortClaim claim) {
+        if (claim.sharing() == HostOrPortClaim.Sharing.LOCAL_ONLY) {
             return Optional.of(atHome(claim.node()));
         }
         if (claim.isPassed()) {

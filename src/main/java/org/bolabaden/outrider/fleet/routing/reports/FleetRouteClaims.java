@@ -8,22 +8,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
+import org.bolabaden.outrider.fleet.discovery.passthrough.AdvertisedSniRoute;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniNameReservation;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.gone.MissingServiceNotice;
 import org.bolabaden.outrider.fleet.gone.StoredRouteClaimKey;
-import org.bolabaden.outrider.fleet.ownership.Claim;
-import org.bolabaden.outrider.fleet.ownership.Claim.Asker;
-import org.bolabaden.outrider.fleet.ownership.Claim.Guard;
-import org.bolabaden.outrider.fleet.ownership.Claim.Requests;
-import org.bolabaden.outrider.fleet.ownership.Claim.Sharing;
-import org.bolabaden.outrider.fleet.ownership.Claim.Source;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim.Asker;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim.Guard;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim.Requests;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim.Sharing;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim.Source;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
@@ -31,17 +31,17 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one place where routes, passed names and containers with Outrider's labels become {@link Claim}s. Pure.
+ * The one place where routes, passed names and containers with Outrider's labels become {@link HostOrPortClaim}s. Pure.
  *
  * @param all the stopped ones included: node by node those of Traefik, and then those of Outrider's labels
  * @param routes the route behind each claim of an HTTP router
  */
-public record FleetRouteClaims(List<Claim> all, Map<Claim, AdvertisedRoute> routes) {
+public record FleetRouteClaims(List<HostOrPortClaim> all, Map<HostOrPortClaim, AdvertisedRoute> routes) {
 
     public static FleetRouteClaims of(
             Map<NodeName, NodeRouteAdvertisement> traefik, Map<NodeName, List<PublishedPortService>> containers) {
-        List<Claim> all = new ArrayList<>();
-        Map<Claim, AdvertisedRoute> routes = new LinkedHashMap<>();
+        List<HostOrPortClaim> all = new ArrayList<>();
+        Map<HostOrPortClaim, AdvertisedRoute> routes = new LinkedHashMap<>();
         traefik.forEach((node, offers) -> {
             for (AdvertisedRoute route : offers.routes()) {
                 all.add(ofRoute(node, route));
@@ -69,16 +69,16 @@ public record FleetRouteClaims(List<Claim> all, Map<Claim, AdvertisedRoute> rout
                 .count();
     }
 
-    public Optional<AdvertisedRoute> route(Claim claim) {
+    public Optional<AdvertisedRoute> route(HostOrPortClaim claim) {
         return Optional.ofNullable(routes.get(claim));
     }
 
-    private static Claim ofRoute(NodeName node, AdvertisedRoute route) {
+    private static HostOrPortClaim ofRoute(NodeName node, AdvertisedRoute route) {
         Map<EntryPointScheme, Integer> priorities = new EnumMap<>(EntryPointScheme.class);
         route.variants().forEach((scheme, variant) -> priorities.put(scheme, variant.priority()));
         String host = route.host().text();
         boolean all = route.whole() || Rule.asWritten(route.rule()).reach(host) == RuleHostCoverage.ALL;
-        return new Claim(
+        return new HostOrPortClaim(
                 route.host(),
                 0,
                 node,
@@ -92,8 +92,8 @@ public record FleetRouteClaims(List<Claim> all, Map<Claim, AdvertisedRoute> rout
                 route.gone());
     }
 
-    private static Claim ofLabel(NodeName node, PublishedPortService container) {
-        return new Claim(
+    private static HostOrPortClaim ofLabel(NodeName node, PublishedPortService container) {
+        return new HostOrPortClaim(
                 new HostNameOrWildcard(container.place().host()),
                 container.port(),
                 node,
@@ -107,37 +107,38 @@ public record FleetRouteClaims(List<Claim> all, Map<Claim, AdvertisedRoute> rout
                 container.gone());
     }
 
-    private static Claim ofPassed(NodeName node, SniClaim name) {
-        Sharing unshared = name.standing() == SniClaim.Standing.OWN ? Sharing.LOCAL_ONLY : Sharing.CLOSED;
+    private static HostOrPortClaim ofPassed(NodeName node, AdvertisedSniRoute name) {
+        Sharing unshared = name.standing() == AdvertisedSniRoute.Standing.OWN ? Sharing.LOCAL_ONLY : Sharing.CLOSED;
         Guard guard = name.isGuarded() ? Guard.OF_CONNECTIONS : Guard.NONE;
         return new Passed(node, name.name(), name.kind(), name.router(), name.priority())
                 .claim(guard, name.copies(), name.isShared() ? Sharing.SHARED : unshared, name.since(), null);
     }
 
-    private static Claim ofStopped(NodeName node, SniNameReservation name) {
+    private static HostOrPortClaim ofStopped(NodeName node, SniNameReservation name) {
         return new Passed(node, name.name(), name.kind(), "", name.priority())
-                .claim(Guard.OF_CONNECTIONS, ReplicaMode.UNSAID, Sharing.CLOSED, name.since(), name.gone());
+                .claim(Guard.OF_CONNECTIONS, ReplicaTrafficPolicy.UNSAID, Sharing.CLOSED, name.since(), name.gone());
     }
 
     /** Returns the claim of a passed name whose router has gone. It has left its node's offers, and only the ledger has it. */
-    public Claim ofMissing(NodeName node, MissingServiceNotice missing) {
+    public HostOrPortClaim ofMissing(NodeName node, MissingServiceNotice missing) {
         StoredRouteClaimKey name = missing.name();
         String id = name.id();
         Instant since = all.stream()
                 .filter(one ->
                         !one.runs() && one.node().equals(node) && one.id().equals(id))
-                .map(Claim::since)
+                .map(HostOrPortClaim::since)
                 .findFirst()
                 .orElse(missing.since());
-        return new Passed(node, new SniName(name.host(), name.port()), SniClaim.Kind.TCP, name.asker(), 0)
-                .claim(Guard.NONE, ReplicaMode.UNSAID, Sharing.SHARED, since, missing.since());
+        return new Passed(node, new SniName(name.host(), name.port()), AdvertisedSniRoute.Kind.TCP, name.asker(), 0)
+                .claim(Guard.NONE, ReplicaTrafficPolicy.UNSAID, Sharing.SHARED, since, missing.since());
     }
 
-    private record Passed(NodeName node, SniName name, SniClaim.Kind kind, String router, int priority) {
+    private record Passed(NodeName node, SniName name, AdvertisedSniRoute.Kind kind, String router, int priority) {
 
-        Claim claim(Guard guard, ReplicaMode copies, Sharing sharing, Instant since, @Nullable Instant gone) {
-            Source source = kind == SniClaim.Kind.TCP ? Source.TCP_ROUTER : Source.CLIENT_CERTIFICATE;
-            return new Claim(
+        HostOrPortClaim claim(
+                Guard guard, ReplicaTrafficPolicy copies, Sharing sharing, Instant since, @Nullable Instant gone) {
+            Source source = kind == AdvertisedSniRoute.Kind.TCP ? Source.TCP_ROUTER : Source.CLIENT_CERTIFICATE;
+            return new HostOrPortClaim(
                     new HostNameOrWildcard(name.host()),
                     name.port(),
                     node,

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.election.PeerElectionReports;
-import org.bolabaden.outrider.fleet.gone.GoneServicesReport;
+import org.bolabaden.outrider.fleet.gone.MissingServicesReport;
 
 /**
  * The last reports of the peers that were heard since this process began.
@@ -26,7 +26,7 @@ public record LatestPeerReports(
         Map<NodeName, Optional<NodeRouteAdvertisement>> offers,
         Map<NodeName, List<PublishedPortService>> containers,
         Map<NodeName, HostOwnershipTimestampReport> ages,
-        Map<NodeName, GoneServicesReport> gone,
+        Map<NodeName, MissingServicesReport> gone,
         Set<NodeName> unanswered,
         boolean removed,
         Set<String> formerNodes,
@@ -41,7 +41,7 @@ public record LatestPeerReports(
             Map<NodeName, Optional<NodeRouteAdvertisement>> offers,
             Map<NodeName, List<PublishedPortService>> containers,
             Map<NodeName, HostOwnershipTimestampReport> ages,
-            Map<NodeName, GoneServicesReport> gone,
+            Map<NodeName, MissingServicesReport> gone,
             Set<NodeName> unanswered) {
         this(offers, containers, ages, gone, unanswered, false, Set.of(), PeerElectionReports.NONE);
     }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.election.RouteHolderElectionReport;
-import org.bolabaden.outrider.fleet.gone.GoneServicesReport;
+import org.bolabaden.outrider.fleet.gone.MissingServicesReport;
 
 /**
  * What this node tells its peers about the names that it has.
@@ -17,7 +17,7 @@ public record LocalRoutingReport(
         Optional<NodeRouteAdvertisement> offers,
         List<PublishedPortService> containers,
         HostOwnershipTimestampReport ages,
-        GoneServicesReport gone,
+        MissingServicesReport gone,
         RouteHolderElectionReport holders) {
 
     public static final LocalRoutingReport NONE =
@@ -28,6 +28,6 @@ public record LocalRoutingReport(
             Optional<NodeRouteAdvertisement> offers,
             List<PublishedPortService> containers,
             HostOwnershipTimestampReport ages) {
-        this(offers, containers, ages, GoneServicesReport.NONE, RouteHolderElectionReport.EMPTY);
+        this(offers, containers, ages, MissingServicesReport.NONE, RouteHolderElectionReport.EMPTY);
     }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.election.ActiveCopyEligibility;
 import org.bolabaden.outrider.fleet.election.ApplicationCopyId;
@@ -107,7 +107,7 @@ public record RouteHolderElectionReportJson(
                                     term,
                                     revision,
                                     holder.read(),
-                                    ReplicaMode.reported(copies),
+                                    ReplicaTrafficPolicy.reported(copies),
                                     LowerCaseEnum.of(RouteHolderRecord.Standing.values(), standing)
                                             .orElse(RouteHolderRecord.Standing.HOLDS),
                                     waiting.stream().map(CopyIdJson::read).collect(Collectors.toSet()),

@@ -5,13 +5,13 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.HostNameOwnersFile;
+import org.bolabaden.outrider.fleet.discovery.DeadNodesAndPoolsStateFile;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoutesFile;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.fleet.election.StoredRouteHolders;
-import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
-import org.bolabaden.outrider.fleet.gone.GoneServicesFile;
+import org.bolabaden.outrider.fleet.gone.FleetMissingServiceNotices;
+import org.bolabaden.outrider.fleet.gone.MissingServicesFile;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -49,7 +49,7 @@ public final class RoutingStateStore {
         this.labels = new FailureReportingStateWriter(
                 events, "after a restart, Outrider's labels would not be known until Docker answers");
         Map<NodeName, NodeRouteAdvertisement> lastRoutes = readRoutes(stateDirectory, events);
-        HostNameOwnersFile lastOwners = HostNameOwnersFile.read(stateDirectory);
+        DeadNodesAndPoolsStateFile lastOwners = DeadNodesAndPoolsStateFile.read(stateDirectory);
         this.written = new SavedRouting(
                 lastRoutes,
                 readContainers(stateDirectory, events),
@@ -59,14 +59,14 @@ public final class RoutingStateStore {
                 writtenHolders);
     }
 
-    private static FleetGoneServiceNotices readGone(Path stateDirectory, EventSink events) {
+    private static FleetMissingServiceNotices readGone(Path stateDirectory, EventSink events) {
         try {
-            return GoneServicesFile.read(stateDirectory);
+            return MissingServicesFile.read(stateDirectory);
         } catch (IOException unreadable) {
             events.emit(Event.warn("state_unreadable")
                     .reason(unreadable.getMessage()
                             + "; containers of this node that stopped over ten minutes ago are forgotten"));
-            return FleetGoneServiceNotices.EMPTY;
+            return FleetMissingServiceNotices.EMPTY;
         }
     }
 
@@ -119,7 +119,7 @@ public final class RoutingStateStore {
             owners.write(() -> next.owners().write(stateDirectory));
         }
         if (!Objects.equals(next.gone(), written.gone()) || gone.isBehind()) {
-            gone.write(() -> GoneServicesFile.write(stateDirectory, next.gone()));
+            gone.write(() -> MissingServicesFile.write(stateDirectory, next.gone()));
         }
         written = next;
     }

@@ -4,14 +4,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.HostNameOwnersFile;
+import org.bolabaden.outrider.fleet.discovery.DeadNodesAndPoolsStateFile;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.fleet.election.StoredRouteHolders;
-import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
+import org.bolabaden.outrider.fleet.gone.FleetMissingServiceNotices;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 
 /**
@@ -28,17 +28,17 @@ import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 public record SavedRouting(
         Map<NodeName, NodeRouteAdvertisement> routes,
         SavedContainersFile containers,
-        HostNameOwnersFile owners,
-        FleetGoneServiceNotices gone,
-        Map<String, ReplicaMode> labels,
+        DeadNodesAndPoolsStateFile owners,
+        FleetMissingServiceNotices gone,
+        Map<String, ReplicaTrafficPolicy> labels,
         StoredRouteHolders holders) {
 
     /** The state of a node that has saved nothing. */
     public static final SavedRouting NONE = new SavedRouting(
             Map.of(),
             SavedContainersFile.NONE,
-            new HostNameOwnersFile(Optional.empty(), Map.of(), Map.of()),
-            FleetGoneServiceNotices.EMPTY,
+            new DeadNodesAndPoolsStateFile(Optional.empty(), Map.of(), Map.of()),
+            FleetMissingServiceNotices.EMPTY,
             Map.of(),
             StoredRouteHolders.UNSAVED);
 

@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
-import org.bolabaden.outrider.fleet.gone.GoneServicesFile;
+import org.bolabaden.outrider.fleet.gone.FleetMissingServiceNotices;
 import org.bolabaden.outrider.fleet.gone.MissingServiceNotice;
+import org.bolabaden.outrider.fleet.gone.MissingServicesFile;
 import org.bolabaden.outrider.fleet.gone.StoredRouteClaimKey;
-import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.files.StateFile;
@@ -50,9 +50,9 @@ public final class ServicesExpectedAfterRestore {
             new FailureReportingStateWriter(
                             events, "sites that are still missing after the restore will not be reported as" + " down")
                     .write(() -> {
-                        GoneServicesFile.write(
+                        MissingServicesFile.write(
                                 stateDirectory,
-                                new FleetGoneServiceNotices(
+                                new FleetMissingServiceNotices(
                                         Map.of(self, names), newest.gone().forgotten()));
                         FILE.write(mark, new Mark(false));
                     });
@@ -74,7 +74,7 @@ public final class ServicesExpectedAfterRestore {
                         one.name().id(),
                         stopped.contains(one.name().id()) ? MissingServiceNotice.notRestored(one.name(), now) : one));
         FleetRouteClaims.of(self, own, saved.containers().services().getOrDefault(self, List.of())).all().stream()
-                .filter(Claim::isShared)
+                .filter(HostOrPortClaim::isShared)
                 .map(StoredRouteClaimKey::of)
                 .filter(StoredRouteClaimKey::isOfDocker)
                 .forEach(name -> names.putIfAbsent(name.id(), MissingServiceNotice.notRestored(name, now)));

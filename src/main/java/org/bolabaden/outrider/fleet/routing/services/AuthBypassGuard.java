@@ -11,9 +11,9 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
-import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
 
@@ -28,16 +28,16 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
  *
  * @param holds the guarded owners of each name
  */
-record AuthBypassGuard(Map<SniName, List<Claim>> holds, DeadAndRenamedNodes nodes) {
+record AuthBypassGuard(Map<SniName, List<HostOrPortClaim>> holds, DeadAndRenamedNodes nodes) {
 
     /**
      * Finds the guarded owners: the passed names, and the HTTPS routers that have stopped.
      *
      * @param owners tells which nodes services.yaml forbids a host, and which are dead
      */
-    static AuthBypassGuard of(Stream<Claim> claims, HostNameOwnershipRules owners) {
+    static AuthBypassGuard of(Stream<HostOrPortClaim> claims, HostNameOwnershipRules owners) {
         return new AuthBypassGuard(
-                claims.filter(claim -> claim.isGuarded() && claim.sharing() != Claim.Sharing.LOCAL_ONLY)
+                claims.filter(claim -> claim.isGuarded() && claim.sharing() != HostOrPortClaim.Sharing.LOCAL_ONLY)
                         .filter(claim -> claim.isPassed() || (!claim.runs() && claim.serves(EntryPointScheme.HTTPS)))
                         .filter(claim ->
                                 owners.whyNot(claim.host().text(), claim.node()).isEmpty())
@@ -46,7 +46,7 @@ record AuthBypassGuard(Map<SniName, List<Claim>> holds, DeadAndRenamedNodes node
     }
 
     /** An owner holds nothing against a container of its own node, or against one that has started as its replacement. */
-    private Stream<Claim> holdsAgainst(Claim rival) {
+    private Stream<HostOrPortClaim> holdsAgainst(HostOrPortClaim rival) {
         return holds.getOrDefault(SniName.ofClaim(rival), List.of()).stream()
                 .filter(hold -> !hold.node().equals(rival.node()))
                 .filter(hold -> hold.gone()
@@ -59,14 +59,14 @@ record AuthBypassGuard(Map<SniName, List<Claim>> holds, DeadAndRenamedNodes node
      * Returns the refusal of an open claim to a host, if a passed name holds it. An HTTP router loses only to client certificates,
      * whatever its age. It goes before a TCP router, as in one Traefik.
      */
-    Optional<RejectedHostNameClaim> refusal(Claim claim) {
+    Optional<RejectedHostNameClaim> refusal(HostOrPortClaim claim) {
         if (claim.isGuarded()) {
             return Optional.empty();
         }
         return holdsAgainst(claim)
-                .filter(hold -> claim.source() == Claim.Source.OUTRIDER
+                .filter(hold -> claim.source() == HostOrPortClaim.Source.OUTRIDER
                         ? hold.isPassed() && hold.since().isBefore(claim.since())
-                        : hold.source() == Claim.Source.CLIENT_CERTIFICATE)
+                        : hold.source() == HostOrPortClaim.Source.CLIENT_CERTIFICATE)
                 .findFirst()
                 .map(hold -> RejectedHostNameClaim.guarded(claim, hold.node()));
     }
@@ -75,7 +75,8 @@ record AuthBypassGuard(Map<SniName, List<Claim>> holds, DeadAndRenamedNodes node
      * Leaves out a stopped container's claim if its node runs a container that this guard has refused for the same host. The requests
      * for the stopped one would reach that container.
      */
-    static List<List<Claim>> withoutDetours(List<List<Claim>> served, List<RejectedHostNameClaim> refused) {
+    static List<List<HostOrPortClaim>> withoutDetours(
+            List<List<HostOrPortClaim>> served, List<RejectedHostNameClaim> refused) {
         Set<Map.Entry<NodeName, HostNameOrWildcard>> open = refused.stream()
                 .filter(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.GUARDED)
                 .map(refusal ->
@@ -90,7 +91,7 @@ record AuthBypassGuard(Map<SniName, List<Claim>> holds, DeadAndRenamedNodes node
     }
 
     /** Returns the open passed names that wait for a stopped owner, each with that owner's node. A running one is chosen anyway. */
-    Map<UnavailablePassthroughReplicas.Copy, NodeName> waiting(List<Claim> claims) {
+    Map<UnavailablePassthroughReplicas.Copy, NodeName> waiting(List<HostOrPortClaim> claims) {
         Map<UnavailablePassthroughReplicas.Copy, NodeName> waiting = new HashMap<>();
         claims.stream()
                 .filter(claim -> claim.isPassed() && !claim.isGuarded())
@@ -104,13 +105,13 @@ record AuthBypassGuard(Map<SniName, List<Claim>> holds, DeadAndRenamedNodes node
     }
 
     /** Returns true if the owner had the connections, and not that TCP router. */
-    private static boolean outranks(Claim owner, Claim tcp) {
-        return owner.source() != Claim.Source.TCP_ROUTER
+    private static boolean outranks(HostOrPortClaim owner, HostOrPortClaim tcp) {
+        return owner.source() != HostOrPortClaim.Source.TCP_ROUTER
                 || priority(owner) > priority(tcp)
                 || (priority(owner) == priority(tcp) && owner.since().isBefore(tcp.since()));
     }
 
-    private static int priority(Claim passed) {
+    private static int priority(HostOrPortClaim passed) {
         return passed.requests().priorities().getOrDefault(EntryPointScheme.HTTPS, 0);
     }
 }

@@ -19,13 +19,13 @@ import org.bolabaden.outrider.fleet.election.ElectionCandidate;
 import org.bolabaden.outrider.fleet.election.ElectionCandidates;
 import org.bolabaden.outrider.fleet.election.RouteHolderElection;
 import org.bolabaden.outrider.fleet.election.StoredRouteHolders;
-import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
+import org.bolabaden.outrider.fleet.gone.FleetMissingServiceNotices;
 import org.bolabaden.outrider.fleet.gone.MissingServiceNotice;
 import org.bolabaden.outrider.fleet.gone.MissingServiceReason;
 import org.bolabaden.outrider.fleet.gone.StoredRouteClaimKey;
-import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
@@ -43,12 +43,12 @@ public record ElectionCandidateCollector(
         FleetRouteClaims claims,
         Set<NodeName> withTraefik,
         DeadAndRenamedNodes nodes,
-        FleetGoneServiceNotices gone,
+        FleetMissingServiceNotices gone,
         Optional<ContainerStates> docker) {
 
     /** Returns the contenders for all ports, and for the hosts that have a holder or ask for one. */
     public ElectionCandidates all(StoredRouteHolders known, boolean dockerRead, boolean traefikRead) {
-        List<Claim> asking = asking().toList();
+        List<HostOrPortClaim> asking = asking().toList();
         Set<String> hosts = known.holders().keySet().stream()
                 .map(PortOrHostName::host)
                 .collect(Collectors.toCollection(HashSet::new));
@@ -76,7 +76,7 @@ public record ElectionCandidateCollector(
                 traefikRead);
     }
 
-    private Stream<Claim> asking() {
+    private Stream<HostOrPortClaim> asking() {
         return Stream.concat(
                 claims.all().stream().filter(claim -> claim.isShared() && !isFormerAddress(claim)),
                 withTraefik.stream()
@@ -85,9 +85,9 @@ public record ElectionCandidateCollector(
                                 .map(missing -> claims.ofMissing(node, missing))));
     }
 
-    private boolean isFormerAddress(Claim claim) {
+    private boolean isFormerAddress(HostOrPortClaim claim) {
         return !claim.runs()
-                && claim.source() == Claim.Source.OUTRIDER
+                && claim.source() == HostOrPortClaim.Source.OUTRIDER
                 && claims.all().stream()
                         .anyMatch(other -> other.runs()
                                 && other.node().equals(claim.node())
@@ -95,7 +95,7 @@ public record ElectionCandidateCollector(
     }
 
     /** Returns the claim's application once for each Compose project that runs it on that node. */
-    private Stream<ApplicationId> applications(Claim claim, List<CandidateContainerStatus> notes) {
+    private Stream<ApplicationId> applications(HostOrPortClaim claim, List<CandidateContainerStatus> notes) {
         PortOrHostName place = claim.place();
         ApplicationId application = ApplicationId.of(claim);
         if (place.isPort()) {
@@ -114,7 +114,7 @@ public record ElectionCandidateCollector(
         return running.isEmpty() ? Stream.of(application) : running.stream();
     }
 
-    private ElectionCandidate contender(Claim claim, ApplicationId application) {
+    private ElectionCandidate contender(HostOrPortClaim claim, ApplicationId application) {
         StoredRouteClaimKey name = StoredRouteClaimKey.of(claim);
         NodeName node = nodes.present(claim.node());
         Optional<MissingServiceNotice> missing =
@@ -166,7 +166,7 @@ public record ElectionCandidateCollector(
                 : asking().filter(claim -> claim.node().equals(self) && stopped.contains(claim.id()))
                         .filter(claim ->
                                 decision.remembers(claim.place(), new ApplicationCopyId(self, ApplicationId.of(claim))))
-                        .map(Claim::id)
+                        .map(HostOrPortClaim::id)
                         .collect(Collectors.toSet());
     }
 }

@@ -19,11 +19,11 @@ import org.bolabaden.outrider.fleet.election.ApplicationCopyId;
 import org.bolabaden.outrider.fleet.election.ApplicationId;
 import org.bolabaden.outrider.fleet.election.ElectionOutcome;
 import org.bolabaden.outrider.fleet.election.HostClaimPrecedence;
-import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
-import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.gone.FleetMissingServiceNotices;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
@@ -37,7 +37,7 @@ import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
  * @param waiting the open passed names that wait for a stopped owner with a guard, each with that owner's node
  */
 public record HostNameOwners(
-        Map<Claim, AdvertisedRoute> routes,
+        Map<HostOrPortClaim, AdvertisedRoute> routes,
         HostNameOwnership ownership,
         Map<UnavailablePassthroughReplicas.Copy, NodeName> waiting) {
 
@@ -52,11 +52,11 @@ public record HostNameOwners(
             Map<NodeName, NodeRouteAdvertisement> offers,
             FleetRouteClaims claims,
             DeadAndRenamedNodes nodes,
-            FleetGoneServiceNotices gone,
+            FleetMissingServiceNotices gone,
             ElectionOutcome holdings,
             Instant now) {
         BiPredicate<NodeName, String> awaited = gone.waitingHosts();
-        Predicate<Claim> counts = claim -> claim.gone()
+        Predicate<HostOrPortClaim> counts = claim -> claim.gone()
                 .filter(since -> StoppedContainerClaimRetention.isOver(since, now)
                         && !awaited.test(claim.node(), claim.host().text()))
                 .isEmpty();
@@ -64,26 +64,26 @@ public record HostNameOwners(
                 offers.values().stream().flatMap(one -> one.closed().stream()).collect(Collectors.toSet());
         HostNameOwnershipRules owners = new HostNameOwnershipRules(files, nodes);
         AuthBypassGuard guarded = AuthBypassGuard.of(claims.all().stream().filter(counts), owners);
-        List<Claim> competing = new ArrayList<>();
+        List<HostOrPortClaim> competing = new ArrayList<>();
         List<RejectedHostNameClaim> refused = new ArrayList<>();
         Stream.concat(
                         claims.routes().keySet().stream()
                                 .filter(claim -> !closed.contains(claim.host().text()) && counts.test(claim)),
                         claims.all().stream()
-                                .filter(claim -> claim.source() == Claim.Source.OUTRIDER && claim.hasHost()))
+                                .filter(claim -> claim.source() == HostOrPortClaim.Source.OUTRIDER && claim.hasHost()))
                 .forEach(claim -> secondCopy(claim, holdings, nodes)
                         .or(() -> guarded.refusal(claim))
                         .ifPresentOrElse(refused::add, () -> competing.add(claim)));
         HostNameOwnership decided = owners.of(competing);
         refused.removeIf(refusal -> !refusal.claim().runs());
-        List<List<Claim>> served = AuthBypassGuard.withoutDetours(decided.served(), refused);
+        List<List<HostOrPortClaim>> served = AuthBypassGuard.withoutDetours(decided.served(), refused);
         refused.addAll(decided.refused());
         return new HostNameOwners(
                 claims.routes(), new HostNameOwnership(served, refused), guarded.waiting(claims.all()));
     }
 
     private static Optional<RejectedHostNameClaim> secondCopy(
-            Claim claim, ElectionOutcome holdings, DeadAndRenamedNodes nodes) {
+            HostOrPortClaim claim, ElectionOutcome holdings, DeadAndRenamedNodes nodes) {
         PortOrHostName place = claim.place();
         String name = place.isByOwnLabel() ? place.host() : claim.asker().name();
         return holdings.refusal(place, new ApplicationCopyId(nodes.present(claim.node()), ApplicationId.of(name)))

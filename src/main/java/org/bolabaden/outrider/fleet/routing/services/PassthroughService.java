@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -44,7 +44,7 @@ public record PassthroughService(Service service, PassthroughReplicas copies) {
     }
 
     private static PassthroughService of(
-            ServiceName name, PassthroughReplicas copies, NodeName self, Check.Schedule schedule) {
+            ServiceName name, PassthroughReplicas copies, NodeName self, HealthCheckDefinition.Schedule schedule) {
         int port = copies.name().port();
         List<Backend> backends = copies.all().stream()
                 .map(copy -> {
@@ -57,7 +57,7 @@ public record PassthroughService(Service service, PassthroughReplicas copies) {
                             Weight.DEFAULT,
                             Optional.empty(),
                             UpstreamTls.DEFAULT,
-                            new Check.Tcp(schedule));
+                            new HealthCheckDefinition.Tcp(schedule));
                 })
                 .toList();
         return new PassthroughService(

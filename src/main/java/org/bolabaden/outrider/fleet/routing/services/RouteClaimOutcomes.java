@@ -18,10 +18,10 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthrough
 import org.bolabaden.outrider.fleet.election.ApplicationCopyId;
 import org.bolabaden.outrider.fleet.election.ApplicationId;
 import org.bolabaden.outrider.fleet.election.ElectionOutcome;
-import org.bolabaden.outrider.fleet.gone.GoneServicesEvaluation;
+import org.bolabaden.outrider.fleet.gone.MissingServiceOutageDetector;
 import org.bolabaden.outrider.fleet.gone.RouteClaimOutcome;
-import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.health.drain.Drain;
@@ -68,11 +68,11 @@ public final class RouteClaimOutcomes {
         names.forEach(name -> passed.put(name.copies().name(), name.service().name()));
     }
 
-    private static Set<String> requests(Stream<Claim> claims) {
+    private static Set<String> requests(Stream<HostOrPortClaim> claims) {
         return claims.map(RouteClaimOutcomes::request).collect(Collectors.toCollection(HashSet::new));
     }
 
-    private static String request(Claim claim) {
+    private static String request(HostOrPortClaim claim) {
         return claim.node() + " " + claim.host() + " " + claim.requests().rule();
     }
 
@@ -81,17 +81,17 @@ public final class RouteClaimOutcomes {
      *
      * @param files the registry of services.yaml
      */
-    public GoneServicesEvaluation.Input input(
+    public MissingServiceOutageDetector.Input input(
             FleetRouteClaims claims, Registry files, Drains drains, Set<NodeName> unanswered) {
         HostNameOwnershipRules rules =
                 new HostNameOwnershipRules(files, state.known().nodes());
         Set<ServiceName> taken =
                 new HashSet<>(state.running().registry().services().keySet());
         taken.addAll(passed.values());
-        return new GoneServicesEvaluation.Input(
+        return new MissingServiceOutageDetector.Input(
                 state.choices().self(),
                 claims.all().stream()
-                        .filter(Claim::isShared)
+                        .filter(HostOrPortClaim::isShared)
                         .map(claim -> new RouteClaimOutcome(claim, isRefused(claim), service(claim)))
                         .toList(),
                 state.known().nodes().dead(),
@@ -101,7 +101,7 @@ public final class RouteClaimOutcomes {
                 drains.all().stream().map(Drain::target).collect(Collectors.toSet()));
     }
 
-    private boolean isRefused(Claim claim) {
+    private boolean isRefused(HostOrPortClaim claim) {
         if (claim.isPassed()) {
             return owners.waiting()
                             .containsKey(new UnavailablePassthroughReplicas.Copy(claim.node(), SniName.ofClaim(claim)))
@@ -113,7 +113,7 @@ public final class RouteClaimOutcomes {
                 : labelled.withoutPort().containsKey(claim.node() + " " + claim.id());
     }
 
-    private Optional<ServiceName> service(Claim claim) {
+    private Optional<ServiceName> service(HostOrPortClaim claim) {
         String host = claim.host().text();
         return switch (claim.source()) {
             case TRAEFIK ->

@@ -9,18 +9,18 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
-import org.bolabaden.outrider.fleet.discovery.services.ImplicitReplicaPoolNotices;
+import org.bolabaden.outrider.fleet.discovery.services.UndeclaredReplicaPoolNotices;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
 import org.bolabaden.outrider.fleet.docker.services.ContainerConflictResolver;
-import org.bolabaden.outrider.fleet.docker.services.ContainerServices;
+import org.bolabaden.outrider.fleet.docker.services.ContainerServiceRegistrar;
 import org.bolabaden.outrider.fleet.docker.services.HostNameLabelConflicts;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.fleet.docker.services.TcpLabelConflict;
 import org.bolabaden.outrider.fleet.election.ElectionOutcome;
-import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
-import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.gone.FleetMissingServiceNotices;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
-import org.bolabaden.outrider.fleet.ownership.ImplicitReplicaPool;
+import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
+import org.bolabaden.outrider.fleet.ownership.UndeclaredReplicaPool;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 
 /**
@@ -43,7 +43,7 @@ public record ServicesFromOutriderLabels(
         Map<String, String> withoutPort,
         List<TcpLabelConflict> taken,
         Set<String> names,
-        List<ImplicitReplicaPool> pools) {
+        List<UndeclaredReplicaPool> pools) {
 
     public static ServicesFromOutriderLabels of(
             Configuration files,
@@ -54,7 +54,7 @@ public record ServicesFromOutriderLabels(
             Set<String> stopping) {
         ContainerConflictResolver contest =
                 ContainerConflictResolver.of(files.registry(), known.services(), ownership, holdings);
-        Registry all = new ContainerServices(
+        Registry all = new ContainerServiceRegistrar(
                         files.registry(), self, ConfiguredNodes.of(files).nodes(), known.ports(), stopping)
                 .with(contest);
         return new ServicesFromOutriderLabels(
@@ -68,7 +68,7 @@ public record ServicesFromOutriderLabels(
                 contest.unaskedPools());
     }
 
-    public Optional<String> whyNotAtItsPort(Claim claim) {
+    public Optional<String> whyNotAtItsPort(HostOrPortClaim claim) {
         if (!known.ports().contains(claim.port())) {
             return Optional.of(SavedContainersFile.PORT_TAKEN);
         }
@@ -76,8 +76,9 @@ public record ServicesFromOutriderLabels(
     }
 
     /** Returns these services together with the routes of Traefik's labels, to find new pools in. */
-    public ImplicitReplicaPoolNotices.Present beside(ConfigWithDiscoveredServices state, FleetGoneServiceNotices gone) {
-        return ImplicitReplicaPoolNotices.Present.of(
+    public UndeclaredReplicaPoolNotices.Present beside(
+            ConfigWithDiscoveredServices state, FleetMissingServiceNotices gone) {
+        return UndeclaredReplicaPoolNotices.Present.of(
                 state.shared().routes(), (node, route) -> gone.lacks(node, route.key()), names, pools);
     }
 

@@ -142,6 +142,6 @@ public record EntryPoint(String name, TraefikConfigTree definition) implements C
 
     @Override
     public List<String> unknownKeys() {
-        return UnknownKeys.of(definition, DynamicConfigSchema.ENTRY_POINT);
+        return UnknownConfigKeyFinder.of(definition, DynamicConfigSchema.ENTRY_POINT);
     }
 }

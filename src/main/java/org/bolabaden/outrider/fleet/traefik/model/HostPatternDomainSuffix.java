@@ -54,7 +54,7 @@ record HostPatternDomainSuffix(HostNameOrWildcard pattern, List<String> names) {
         return of(
                 domain,
                 Stream.of(before, longer)
-                        .map(start -> ExamplePathGenerator.of(start).substring(1) + ending)
+                        .map(start -> RegexSamplePathGenerator.of(start).substring(1) + ending)
                         .toList());
     }
 

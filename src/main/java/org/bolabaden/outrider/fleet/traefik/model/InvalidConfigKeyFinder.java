@@ -9,7 +9,7 @@ public final class InvalidConfigKeyFinder {
     /** Returns the paths of the keys that no known Traefik has. Traefik ignores unknown keys at the top. */
     public static Stream<String> unknown(TraefikConfigTree file) {
         return DynamicConfigSchema.FILE.keys().entrySet().stream()
-                .flatMap(section -> UnknownKeys.of(file.at(section.getKey()), section.getValue()).stream()
+                .flatMap(section -> UnknownConfigKeyFinder.of(file.at(section.getKey()), section.getValue()).stream()
                         .map(path -> section.getKey() + "." + path))
                 .sorted();
     }

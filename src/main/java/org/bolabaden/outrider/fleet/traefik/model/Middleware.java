@@ -38,7 +38,7 @@ public record Middleware(Protocol protocol, String name, TraefikConfigTree defin
 
     /** The definition's only key in lower case, such as {@code basicauth}; {@code plugin} for any plugin; else {@link #UNKNOWN}. */
     public String type() {
-        List<String> kinds = definition.beyond(UnknownKeys.STATUS_FIELDS);
+        List<String> kinds = definition.beyond(UnknownConfigKeyFinder.STATUS_FIELDS);
         return kinds.size() == 1 ? kinds.getFirst().toLowerCase(Locale.ROOT) : UNKNOWN;
     }
 
@@ -64,6 +64,6 @@ public record Middleware(Protocol protocol, String name, TraefikConfigTree defin
 
     @Override
     public List<String> unknownKeys() {
-        return UnknownKeys.of(definition, protocol.key(), "middlewares");
+        return UnknownConfigKeyFinder.of(definition, protocol.key(), "middlewares");
     }
 }

@@ -144,6 +144,6 @@ public record Router(
 
     @Override
     public List<String> unknownKeys() {
-        return UnknownKeys.of(definition, protocol.key(), "routers");
+        return UnknownConfigKeyFinder.of(definition, protocol.key(), "routers");
     }
 }

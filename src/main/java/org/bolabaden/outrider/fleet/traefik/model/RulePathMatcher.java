@@ -56,6 +56,6 @@ final class RulePathMatcher {
     }
 
     private static String candidate(Rule.Matcher matcher) {
-        return matcher.pattern().isPresent() ? ExamplePathGenerator.of(matcher.argument()) : matcher.argument();
+        return matcher.pattern().isPresent() ? RegexSamplePathGenerator.of(matcher.argument()) : matcher.argument();
     }
 }

@@ -31,6 +31,6 @@ public record TlsOptions(String name, TraefikConfigTree definition) implements C
 
     @Override
     public List<String> unknownKeys() {
-        return UnknownKeys.of(definition, "tls", "options");
+        return UnknownConfigKeyFinder.of(definition, "tls", "options");
     }
 }

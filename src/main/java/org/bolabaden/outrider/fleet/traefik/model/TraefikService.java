@@ -17,7 +17,7 @@ public record TraefikService(Protocol protocol, String name, TraefikConfigTree d
      * Traefik's own services; else {@code unknown}.
      */
     public String type() {
-        List<String> kinds = definition.beyond(UnknownKeys.STATUS_FIELDS + " middlewares");
+        List<String> kinds = definition.beyond(UnknownConfigKeyFinder.STATUS_FIELDS + " middlewares");
         if (kinds.size() == 1) {
             return kinds.getFirst().toLowerCase(Locale.ROOT);
         }
@@ -81,6 +81,6 @@ public record TraefikService(Protocol protocol, String name, TraefikConfigTree d
 
     @Override
     public List<String> unknownKeys() {
-        return UnknownKeys.of(definition, protocol.key(), "services");
+        return UnknownConfigKeyFinder.of(definition, protocol.key(), "services");
     }
 }

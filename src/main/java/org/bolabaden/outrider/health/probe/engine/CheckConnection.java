@@ -64,7 +64,7 @@ final class CheckConnection extends CheckStepWithDeadline {
     private final @Nullable TcpCheckWaitForClosePolicy watch;
 
     /** Set only for a check that goes through a node's edge. */
-    private final @Nullable HandshakeDelayTracker edge;
+    private final @Nullable TraefikHandshakeLatencyTracker edge;
 
     private final ProbeLoop host;
     private CheckSocket channel;
@@ -82,7 +82,7 @@ final class CheckConnection extends CheckStepWithDeadline {
         this.host = host;
         this.whenReady = () -> host.ready(this);
         this.watch = plan.asksForPortAlone() ? target.hangUpsAt(address.orElseThrow()) : null;
-        this.edge = HandshakeDelayTracker.of(target);
+        this.edge = TraefikHandshakeLatencyTracker.of(target);
         this.openedNanos = host.now();
         this.stepNanos = openedNanos;
     }

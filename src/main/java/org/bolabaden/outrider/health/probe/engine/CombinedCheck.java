@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.ProbeResultDetails;
@@ -59,9 +59,9 @@ final class CombinedCheck extends CheckStepWithDeadline {
 
     /** Creates a composite check at the backend's address. Parts that check another host resolve their own address. */
     static CombinedCheck ofParts(ScheduledCheck target) {
-        Check.Several several = (Check.Several) target.plan.backend.check();
-        CombinedCheck combined =
-                new CombinedCheck(target, several.mode() == Check.Several.Mode.ALL ? Rule.ALL : Rule.ANY);
+        HealthCheckDefinition.Several several = (HealthCheckDefinition.Several) target.plan.backend.check();
+        CombinedCheck combined = new CombinedCheck(
+                target, several.mode() == HealthCheckDefinition.Several.Mode.ALL ? Rule.ALL : Rule.ANY);
         for (PreparedCheck part : target.plan.parts) {
             Optional<InetSocketAddress> here = part.address.host().equals(target.plan.address.host())
                     ? target.address().map(at -> new InetSocketAddress(at.getAddress(), part.address.port()))

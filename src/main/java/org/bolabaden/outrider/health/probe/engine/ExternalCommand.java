@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
@@ -40,7 +40,7 @@ record ExternalCommand(List<String> words, Map<String, String> told, int port) {
 
     private static final Pattern ERRNO = Pattern.compile("error[=:] ?([0-9]+)");
 
-    static ExternalCommand of(Check.Exec check, Backend backend, ProbeSettings settings) {
+    static ExternalCommand of(HealthCheckDefinition.Exec check, Backend backend, ProbeSettings settings) {
         Endpoint checked = check.common().of(backend.id().endpoint());
         Map<String, String> told = Map.of(
                 "PATH", Optional.ofNullable(System.getenv("PATH")).orElse(STANDARD_PATH),

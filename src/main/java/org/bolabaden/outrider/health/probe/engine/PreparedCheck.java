@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
 import org.bolabaden.outrider.health.probe.protocols.DnsProber;
 import org.bolabaden.outrider.health.probe.protocols.GrpcProber;
@@ -33,7 +33,7 @@ final class PreparedCheck {
     final long timeoutNanos;
     /**
      * How many nanoseconds the response may take after the request, in a check that Outrider chose itself
-     * ({@link Check.Schedule#patience}); negative for other checks.
+     * ({@link HealthCheckDefinition.Schedule#patience}); negative for other checks.
      */
     final long patienceNanos;
     /** The address to connect to if it is an IP address; empty if a host name must be resolved. */
@@ -97,24 +97,24 @@ final class PreparedCheck {
 
     static PreparedCheck of(Backend backend, ProbeSettings settings) {
         return switch (backend.check()) {
-            case Check.Tcp tcp -> {
+            case HealthCheckDefinition.Tcp tcp -> {
                 ExpectedTlsIdentity peer = tlsPeer(backend, false, Optional.empty(), false);
                 Prober.Source spoken = TcpProber.Source.of(tcp);
                 boolean handshakeAlone = spoken == null && peer != null;
                 yield new PreparedCheck(backend, handshakeAlone ? new TlsProber.Source(Duration.ZERO) : spoken, peer);
             }
-            case Check.Tls tls ->
+            case HealthCheckDefinition.Tls tls ->
                 new PreparedCheck(
                         backend,
                         new TlsProber.Source(tls.minValidity()),
                         tlsPeer(backend, true, Optional.empty(), false));
-            case Check.Redis redis ->
+            case HealthCheckDefinition.Redis redis ->
                 new PreparedCheck(
                         backend, new RedisProber.Source(redis), tlsPeer(backend, false, Optional.empty(), false));
-            case Check.Exec exec ->
+            case HealthCheckDefinition.Exec exec ->
                 new PreparedCheck(backend, null, null, ExternalCommand.of(exec, backend, settings), List.of());
-            case Check.Dns dns -> new PreparedCheck(backend, new DnsProber.Source(dns), null);
-            case Check.Several several ->
+            case HealthCheckDefinition.Dns dns -> new PreparedCheck(backend, new DnsProber.Source(dns), null);
+            case HealthCheckDefinition.Several several ->
                 new PreparedCheck(
                         backend,
                         null,
@@ -123,13 +123,13 @@ final class PreparedCheck {
                         several.parts().stream()
                                 .map(part -> of(backend.with(part), settings))
                                 .toList());
-            case Check.Grpc grpc -> {
+            case HealthCheckDefinition.Grpc grpc -> {
                 ExpectedTlsIdentity tls = tlsPeer(backend, isTls(backend), grpc.host(), true);
                 String host = hostHeader(backend, grpc.host(), settings);
                 yield new PreparedCheck(
                         backend, GrpcProber.Source.of(grpc, host, tls != null, settings.userAgent()), tls);
             }
-            case Check.Http check -> {
+            case HealthCheckDefinition.Http check -> {
                 String host = hostHeader(backend, check.request().host(), settings);
                 boolean http2 = check.speaksHttp2()
                         || (backend.wire().http2() && !check.common().elsewhere());
@@ -215,10 +215,11 @@ final class PreparedCheck {
 
     /** Describes the check in a few words, to tell it from the other parts of a composite check. */
     String label() {
-        Check check = backend.check();
-        String what =
-                check instanceof Check.Http http ? "http " + http.request().path() : check.type();
-        Check.Common common = check.common();
+        HealthCheckDefinition check = backend.check();
+        String what = check instanceof HealthCheckDefinition.Http http
+                ? "http " + http.request().path()
+                : check.type();
+        HealthCheckDefinition.Common common = check.common();
         return common.elsewhere() ? what + " at " + common.of(backend.address()) : what;
     }
 
@@ -232,7 +233,7 @@ final class PreparedCheck {
         if (own.isPresent()) {
             return bracketed(own.get());
         }
-        Check.Common common = backend.check().common();
+        HealthCheckDefinition.Common common = backend.check().common();
         if (backend.url().isPresent()) {
             URI url = backend.url().get();
             int port = common.port().orElse(url.getPort());

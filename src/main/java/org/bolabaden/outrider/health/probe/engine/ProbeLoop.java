@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
-import org.bolabaden.outrider.health.probe.socket.CheckSockets;
+import org.bolabaden.outrider.health.probe.socket.CheckSocketSelector;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
@@ -52,7 +52,7 @@ final class ProbeLoop implements Runnable {
     final TlsContexts tls;
 
     private volatile boolean closed;
-    private volatile CheckSockets sockets;
+    private volatile CheckSocketSelector sockets;
     private long lastAwake;
 
     ProbeLoop(
@@ -77,7 +77,7 @@ final class ProbeLoop implements Runnable {
                 rule);
         this.counters = counters;
         this.bugs = new ProblemLogThrottle(events);
-        this.sockets = CheckSockets.open();
+        this.sockets = CheckSocketSelector.open();
 
         ResultDispatcher dispatcher = new ResultDispatcher(listener, events);
         this.checks = new CheckScheduler(
@@ -151,7 +151,7 @@ final class ProbeLoop implements Runnable {
         return System.nanoTime();
     }
 
-    CheckSockets sockets() {
+    CheckSocketSelector sockets() {
         return sockets;
     }
 
@@ -207,7 +207,7 @@ final class ProbeLoop implements Runnable {
     private void restart() throws IOException {
         checks.restart(now());
         closeSockets();
-        sockets = CheckSockets.open();
+        sockets = CheckSocketSelector.open();
         lastAwake = now();
     }
 

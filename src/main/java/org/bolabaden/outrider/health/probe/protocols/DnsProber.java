@@ -27,7 +27,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 
@@ -91,8 +91,8 @@ public final class DnsProber implements Prober {
         private final DnsRecordType type;
         private final Optional<String> expected;
 
-        public Source(Check.Dns check) {
-            this.datagrams = check.transport() == Check.Dns.Transport.UDP;
+        public Source(HealthCheckDefinition.Dns check) {
+            this.datagrams = check.transport() == HealthCheckDefinition.Dns.Transport.UDP;
             this.type = DnsRecordType.valueOf(check.record().name());
             this.query = encoded(new DefaultDnsQuestion(check.query(), type), datagrams);
             this.expected = check.answer();

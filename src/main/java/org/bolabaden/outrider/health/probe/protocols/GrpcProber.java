@@ -7,7 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +35,7 @@ public final class GrpcProber implements Http2Prober.Answer {
 
     /** The gRPC request that each check of a backend sends. */
     public record Source(Http2Prober.Request request) implements Prober.Source {
-        public static Source of(Check.Grpc check, String authority, boolean tls, String userAgent) {
+        public static Source of(HealthCheckDefinition.Grpc check, String authority, boolean tls, String userAgent) {
             ReadOnlyHttp2Headers headers = ReadOnlyHttp2Headers.clientHeaders(
                     true,
                     AsciiString.cached("POST"),

@@ -7,14 +7,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.ExpectedHeaderValue;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.Regex;
 import org.jspecify.annotations.Nullable;
 
 /** What an HTTP answer must have, made ready once for all checks of a backend. */
 final class HttpMatcher {
-    final Check.Http.Expectation expectation;
+    final HealthCheckDefinition.Http.Expectation expectation;
     final boolean head;
     final boolean follow;
     final Map<String, Predicate<String>> identity;
@@ -23,7 +23,7 @@ final class HttpMatcher {
     final @Nullable BodyPattern text;
     final @Nullable Pattern regex;
 
-    HttpMatcher(Check.Http.Expectation expectation, Check.Http.Request request) {
+    HttpMatcher(HealthCheckDefinition.Http.Expectation expectation, HealthCheckDefinition.Http.Request request) {
         this.expectation = expectation;
         this.head = request.method().equals("HEAD");
         this.follow = request.followRedirects();

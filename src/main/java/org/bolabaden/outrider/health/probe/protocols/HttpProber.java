@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResultDetails;
@@ -224,8 +224,8 @@ public final class HttpProber implements Prober {
          * @param host the {@code Host} header
          */
         public static Source of(
-                Check.Http.Request asked,
-                Check.Http.Expectation expected,
+                HealthCheckDefinition.Http.Request asked,
+                HealthCheckDefinition.Http.Expectation expected,
                 String scheme,
                 String host,
                 String userAgent) {

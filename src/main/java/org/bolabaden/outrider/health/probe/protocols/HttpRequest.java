@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
 
 /**
@@ -21,7 +21,11 @@ public record HttpRequest(
     private static final int LONGEST_PATH = 1024;
 
     static HttpRequest of(
-            Check.Http.Request asked, String scheme, String host, String userAgent, boolean plainBodyWanted) {
+            HealthCheckDefinition.Http.Request asked,
+            String scheme,
+            String host,
+            String userAgent,
+            boolean plainBodyWanted) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("User-Agent", userAgent);
         boolean literal = asked.literalVersion().isPresent();

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResultDetails;
@@ -87,7 +87,7 @@ public final class RedisProber implements Prober {
 
     private boolean isPrimaryInReadPool(String wrong) {
         return wrong.equals(FailureReason.PRIMARY_IN_READ_POOL.detail())
-                && source.check.role().equals(Optional.of(Check.Redis.Role.READ_POOL));
+                && source.check.role().equals(Optional.of(HealthCheckDefinition.Redis.Role.READ_POOL));
     }
 
     /** What is wrong with the answer; empty: nothing. */
@@ -117,7 +117,8 @@ public final class RedisProber implements Prober {
     private Optional<String> role(Reply reply) {
         List<String> words = reply instanceof Reply.Several ? reply.words() : List.of();
         String said = words.isEmpty() ? "" : words.getFirst();
-        String expected = source.check.role().orElseThrow() == Check.Redis.Role.PRIMARY ? "master" : "slave";
+        String expected =
+                source.check.role().orElseThrow() == HealthCheckDefinition.Redis.Role.PRIMARY ? "master" : "slave";
         if (!said.equals(expected)) {
             return Optional.of(
                     switch (said) {
@@ -153,14 +154,14 @@ public final class RedisProber implements Prober {
         private static final int LONGEST_PASSWORD = 4096;
         private static final Pattern HEARD = Pattern.compile("master_last_io_seconds_ago:([0-9]{1,9})");
 
-        private final Check.Redis check;
+        private final HealthCheckDefinition.Redis check;
         private final List<SentCommand> questions;
         private volatile @Nullable Introduction prepared;
 
         /** The encoded commands of a check, and when their password was read. */
         private record Introduction(Instant at, NextProberAction words) {}
 
-        public Source(Check.Redis check) {
+        public Source(HealthCheckDefinition.Redis check) {
             this.check = check;
             List<SentCommand> all = new ArrayList<>();
             check.login().ifPresent(login -> all.add(SentCommand.AUTH));

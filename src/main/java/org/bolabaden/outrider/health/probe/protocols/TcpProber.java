@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.TcpExpectation;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResultDetails;
@@ -141,7 +141,7 @@ public final class TcpProber implements Prober {
         private final NextProberAction.@Nullable Say send;
         private final Supplier<Listener> expected;
 
-        private Source(Check.Tcp check) {
+        private Source(HealthCheckDefinition.Tcp check) {
             this.send = check.send()
                     .map(EscapedBytes::bytes)
                     .map(NextProberAction.Say::new)
@@ -167,7 +167,7 @@ public final class TcpProber implements Prober {
         }
 
         /** Returns the source for a TCP check, or null if the check only connects. */
-        public static @Nullable Source of(Check.Tcp check) {
+        public static @Nullable Source of(HealthCheckDefinition.Tcp check) {
             return check.send().isEmpty() && check.expect().isEmpty() ? null : new Source(check);
         }
 

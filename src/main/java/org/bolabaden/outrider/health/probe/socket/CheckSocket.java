@@ -36,7 +36,7 @@ public interface CheckSocket extends ByteChannel {
     /** Returns true if the socket is connected by now. It may be called before any {@link #await}. */
     boolean finishConnect() throws IOException;
 
-    /** Makes each {@link CheckSockets#select} run the action for as long as the socket has that readiness. */
+    /** Makes each {@link CheckSocketSelector#select} run the action for as long as the socket has that readiness. */
     void await(Readiness readiness, Runnable then) throws IOException;
 
     InetSocketAddress localAddress() throws IOException;

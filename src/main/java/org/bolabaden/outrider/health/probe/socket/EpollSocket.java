@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.health.probe.socket;
 
-import static org.bolabaden.outrider.health.probe.socket.EpollSockets.ARGUMENT;
-import static org.bolabaden.outrider.health.probe.socket.EpollSockets.EPOLLIN;
-import static org.bolabaden.outrider.health.probe.socket.EpollSockets.EPOLLOUT;
+import static org.bolabaden.outrider.health.probe.socket.EpollSocketSelector.ARGUMENT;
+import static org.bolabaden.outrider.health.probe.socket.EpollSocketSelector.EPOLLIN;
+import static org.bolabaden.outrider.health.probe.socket.EpollSocketSelector.EPOLLOUT;
 
 import java.io.IOException;
 import java.net.Inet6Address;
@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import org.jspecify.annotations.Nullable;
 
-/** A socket of {@link EpollSockets}. It counts as ready from an epoll event until a call says that it would block. */
+/** A socket of {@link EpollSocketSelector}. It counts as ready from an epoll event until a call says that it would block. */
 final class EpollSocket implements CheckSocket {
 
     private static final int SYS_SOCKET = 41;
@@ -41,7 +41,7 @@ final class EpollSocket implements CheckSocket {
 
     final int descriptor;
     final int serial;
-    private final EpollSockets all;
+    private final EpollSocketSelector all;
     private final SystemCalls calls;
     private final ByteBuffer memory;
     private final long argument;
@@ -54,7 +54,7 @@ final class EpollSocket implements CheckSocket {
     private boolean queued;
     private boolean closed;
 
-    EpollSocket(EpollSockets all, SystemCalls calls, InetSocketAddress peer, boolean datagrams, int serial)
+    EpollSocket(EpollSocketSelector all, SystemCalls calls, InetSocketAddress peer, boolean datagrams, int serial)
             throws IOException {
         this.all = all;
         this.calls = calls;
@@ -64,7 +64,7 @@ final class EpollSocket implements CheckSocket {
         this.ipv6 = peer.getAddress() instanceof Inet6Address;
         this.datagrams = datagrams;
         this.serial = serial;
-        int type = (datagrams ? SOCK_DGRAM : SOCK_STREAM) | EpollSockets.NONBLOCK_CLOEXEC;
+        int type = (datagrams ? SOCK_DGRAM : SOCK_STREAM) | EpollSocketSelector.NONBLOCK_CLOEXEC;
         int result = calls.call(SYS_SOCKET, ipv6 ? AF_INET6 : AF_INET, type, 0, 0, 0);
         if (result == Errno.EAFNOSUPPORT) {
             throw new UnsupportedOperationException("this machine has no IPv6");
@@ -215,7 +215,7 @@ final class EpollSocket implements CheckSocket {
             closed = true;
             awaited = 0;
             all.forget(this);
-            calls.call(EpollSockets.SYS_CLOSE, descriptor, 0, 0, 0, 0);
+            calls.call(EpollSocketSelector.SYS_CLOSE, descriptor, 0, 0, 0, 0);
         }
     }
 }

@@ -115,14 +115,14 @@ public final class TcpInfoReader {
 
     private List<TcpConnectionIdleTimes> read() throws IOException {
         int socket = Errno.checked(calls.call(
-                SYS_SOCKET, AF_NETLINK, SOCK_DGRAM | EpollSockets.NONBLOCK_CLOEXEC, NETLINK_SOCK_DIAG, 0, 0));
+                SYS_SOCKET, AF_NETLINK, SOCK_DGRAM | EpollSocketSelector.NONBLOCK_CLOEXEC, NETLINK_SOCK_DIAG, 0, 0));
         try {
             dump(socket, AF_INET);
             // A socket of IPv6 may also be connected to an address of IPv4.
             dump(socket, AF_INET6);
             return found;
         } finally {
-            calls.call(EpollSockets.SYS_CLOSE, socket, 0, 0, 0, 0);
+            calls.call(EpollSocketSelector.SYS_CLOSE, socket, 0, 0, 0, 0);
         }
     }
 

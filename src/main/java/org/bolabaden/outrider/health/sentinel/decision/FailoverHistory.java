@@ -51,22 +51,22 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
                 .isPresent();
     }
 
-    FailoverHistory after(SentinelUpdate signal, PrimaryTrackingConfig followed, LastPrimaryDecision primary) {
+    FailoverHistory after(SentinelObservation signal, PrimaryTrackingConfig followed, LastPrimaryDecision primary) {
         return switch (signal) {
-            case SentinelUpdate.Heard heard ->
+            case SentinelObservation.Heard heard ->
                 heard.event() instanceof SentinelEvent.OfMaster event
                                 && event.master().equals(followed.master())
                         ? heard(heard, event, followed, primary)
                         : this;
-            case SentinelUpdate.Answered answered ->
+            case SentinelObservation.Answered answered ->
                 answered.role() instanceof RedisRole.Master ? promoted(answered) : this;
-            case SentinelUpdate.Noted noted -> step(noted.kind(), noted.at(), noted.detail());
-            case SentinelUpdate.Viewed _, SentinelUpdate.Lost _, SentinelUpdate.Ticked _ -> this;
+            case SentinelObservation.Noted noted -> step(noted.kind(), noted.at(), noted.detail());
+            case SentinelObservation.Viewed _, SentinelObservation.Lost _, SentinelObservation.Ticked _ -> this;
         };
     }
 
     private FailoverHistory heard(
-            SentinelUpdate.Heard heard,
+            SentinelObservation.Heard heard,
             SentinelEvent.OfMaster event,
             PrimaryTrackingConfig followed,
             LastPrimaryDecision primary) {
@@ -96,7 +96,7 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
                 .orElse(this);
     }
 
-    private FailoverHistory promoted(SentinelUpdate.Answered answered) {
+    private FailoverHistory promoted(SentinelObservation.Answered answered) {
         return current.flatMap(Failover::to).filter(answered.redis()::equals).isPresent()
                 ? step(Kind.PROMOTED, answered.at(), answered.redis().toString())
                 : this;

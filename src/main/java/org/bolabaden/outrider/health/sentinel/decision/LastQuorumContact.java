@@ -21,7 +21,7 @@ record LastQuorumContact(Map<SentinelId, Instant> answers, Instant last) {
         return new LastQuorumContact(Map.of(), now);
     }
 
-    LastQuorumContact after(SentinelUpdate.Viewed answer, SentinelQuorum quorum) {
+    LastQuorumContact after(SentinelObservation.Viewed answer, SentinelQuorum quorum) {
         Map<SentinelId, Instant> next = new HashMap<>(answers);
         next.put(answer.sentinel(), answer.at());
         next.keySet().retainAll(quorum.members());

@@ -47,15 +47,15 @@ public record LastRoleReplies(Map<Endpoint, Answer> answers, Instant listening, 
      *
      * @return zero if the signal's time is plausible
      */
-    Duration step(SentinelUpdate signal) {
+    Duration step(SentinelObservation signal) {
         Duration since = Duration.between(at, signal.at());
         return since.isNegative() || since.compareTo(LONGEST_PAUSE) > 0 ? since : Duration.ZERO;
     }
 
     /** Returns the roles after one more signal. */
-    LastRoleReplies after(SentinelUpdate signal) {
+    LastRoleReplies after(SentinelObservation signal) {
         LastRoleReplies inTime = shifted(step(signal));
-        return signal instanceof SentinelUpdate.Answered answered
+        return signal instanceof SentinelObservation.Answered answered
                 ? inTime.added(answered)
                 : new LastRoleReplies(inTime.answers, inTime.listening, signal.at());
     }
@@ -81,7 +81,7 @@ public record LastRoleReplies(Map<Endpoint, Answer> answers, Instant listening, 
      * Adds an answer unless it is outdated. After a reconnect, a slow answer must not replace a later one; and an
      * answer to a question from before the clock was set back has an unknown age.
      */
-    private LastRoleReplies added(SentinelUpdate.Answered news) {
+    private LastRoleReplies added(SentinelObservation.Answered news) {
         boolean late = news.asked().isAfter(news.at())
                 || Optional.ofNullable(answers.get(news.redis()))
                         .filter(known -> news.asked().isBefore(known.asked()))

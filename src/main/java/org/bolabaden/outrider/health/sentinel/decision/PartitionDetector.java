@@ -89,11 +89,11 @@ record PartitionDetector(ReplicaAckDelayTracker acks, LastQuorumContact sentinel
         return new PartitionDetector(ReplicaAckDelayTracker.NONE, sentinels, healthy, cut);
     }
 
-    PartitionDetector after(SentinelUpdate signal, FailoverInput input) {
-        if (signal instanceof SentinelUpdate.Viewed answer) {
+    PartitionDetector after(SentinelObservation signal, FailoverInput input) {
+        if (signal instanceof SentinelObservation.Viewed answer) {
             return new PartitionDetector(acks, sentinels.after(answer, input.roster()), healthy, cut);
         }
-        return signal instanceof SentinelUpdate.Answered answer
+        return signal instanceof SentinelObservation.Answered answer
                         && input.standing().is(answer.redis())
                         && answer.role() instanceof RedisRole.Master master
                         && !answer.asked().isAfter(answer.at())

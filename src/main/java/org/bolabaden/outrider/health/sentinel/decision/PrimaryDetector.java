@@ -10,7 +10,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 public sealed interface PrimaryDetector
         permits SentinelPrimaryDetector, RoleCommandPrimaryDetector, StaticPrimaryDetector {
     /** Returns the detector's state after one more signal. */
-    default PrimaryDetector next(SentinelUpdate signal) {
+    default PrimaryDetector next(SentinelObservation signal) {
         return this;
     }
 

@@ -56,7 +56,7 @@ public record RoleCommandPrimaryDetector(
     }
 
     @Override
-    public RoleCommandPrimaryDetector next(SentinelUpdate signal) {
+    public RoleCommandPrimaryDetector next(SentinelObservation signal) {
         RoleCommandPrimaryDetector heard = new RoleCommandPrimaryDetector(
                 followed, standing, roles.after(signal), serving, timeline.after(signal, followed, standing));
         return heard.candidate().map(heard::offering).orElse(heard);

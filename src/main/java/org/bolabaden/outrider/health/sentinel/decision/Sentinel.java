@@ -74,7 +74,7 @@ public record Sentinel(
         }
     }
 
-    static Sentinel first(SentinelUpdate.Viewed seen) {
+    static Sentinel first(SentinelObservation.Viewed seen) {
         return new Sentinel(
                 seen.address(),
                 seen.others(),
@@ -87,7 +87,7 @@ public record Sentinel(
                 Optional.empty());
     }
 
-    Sentinel viewed(SentinelUpdate.Viewed seen) {
+    Sentinel viewed(SentinelObservation.Viewed seen) {
         boolean same = seen.view().names(view.address()) && seen.view().epoch().equals(view.epoch());
         return new Sentinel(
                 seen.address(),

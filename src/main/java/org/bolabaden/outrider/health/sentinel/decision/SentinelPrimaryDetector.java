@@ -166,13 +166,13 @@ public record SentinelPrimaryDetector(
     }
 
     @Override
-    public SentinelPrimaryDetector next(SentinelUpdate signal) {
+    public SentinelPrimaryDetector next(SentinelObservation signal) {
         return next(signal, FailoverRules::decide);
     }
 
     /** Returns the tracker after one more signal, decided by the given rules instead of {@link FailoverRules}. */
     SentinelPrimaryDetector next(
-            SentinelUpdate signal, BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> rules) {
+            SentinelObservation signal, BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> rules) {
         SentinelReports updated = reports.after(signal, followed);
         SentinelReports compared = input(updated)
                 .named()
@@ -183,7 +183,7 @@ public record SentinelPrimaryDetector(
         return decided(input, compared, next, watched(signal, input, next), timeline.after(signal, followed, standing));
     }
 
-    private PartitionDetector watched(SentinelUpdate signal, FailoverInput input, FailoverDecision next) {
+    private PartitionDetector watched(SentinelObservation signal, FailoverInput input, FailoverDecision next) {
         Instant now = input.now();
         // Reset the detection of network cuts for a new primary. Keep it off for a service with one backend, which has
         // no replica that could be promoted during a cut.

@@ -47,13 +47,13 @@ public record SentinelReports(
     }
 
     /** Returns the reports after one more signal. */
-    SentinelReports after(SentinelUpdate signal, PrimaryTrackingConfig followed) {
+    SentinelReports after(SentinelObservation signal, PrimaryTrackingConfig followed) {
         SentinelReports inTime = shifted(roles.step(signal), roles.after(signal));
         return switch (signal) {
-            case SentinelUpdate.Viewed seen -> inTime.viewed(seen, followed);
-            case SentinelUpdate.Heard published -> inTime.heard(published, followed.master());
-            case SentinelUpdate.Lost lost -> inTime.lost(lost, followed);
-            case SentinelUpdate.Answered _, SentinelUpdate.Noted _, SentinelUpdate.Ticked _ -> inTime;
+            case SentinelObservation.Viewed seen -> inTime.viewed(seen, followed);
+            case SentinelObservation.Heard published -> inTime.heard(published, followed.master());
+            case SentinelObservation.Lost lost -> inTime.lost(lost, followed);
+            case SentinelObservation.Answered _, SentinelObservation.Noted _, SentinelObservation.Ticked _ -> inTime;
         };
     }
 
@@ -73,7 +73,7 @@ public record SentinelReports(
         return new SentinelReports(next, places, roles, roster);
     }
 
-    private SentinelReports viewed(SentinelUpdate.Viewed seen, PrimaryTrackingConfig followed) {
+    private SentinelReports viewed(SentinelObservation.Viewed seen, PrimaryTrackingConfig followed) {
         SentinelReports met = followed.sentinels().contains(seen.address()) ? meeting(seen, followed) : this;
         Optional<Sentinel> known = known(seen.sentinel());
         if (known.isEmpty()) {
@@ -91,11 +91,11 @@ public record SentinelReports(
         return better ? met.first(seen, followed) : met;
     }
 
-    private SentinelReports first(SentinelUpdate.Viewed seen, PrimaryTrackingConfig followed) {
+    private SentinelReports first(SentinelObservation.Viewed seen, PrimaryTrackingConfig followed) {
         return with(seen.sentinel(), Optional.of(Sentinel.first(seen))).counted(followed);
     }
 
-    private SentinelReports meeting(SentinelUpdate.Viewed seen, PrimaryTrackingConfig followed) {
+    private SentinelReports meeting(SentinelObservation.Viewed seen, PrimaryTrackingConfig followed) {
         if (seen.sentinel().equals(places.get(seen.address()))) {
             return this;
         }
@@ -112,14 +112,14 @@ public record SentinelReports(
         return known(id).filter(sentinel -> sentinel.address().equals(address));
     }
 
-    private SentinelReports heard(SentinelUpdate.Heard published, String master) {
+    private SentinelReports heard(SentinelObservation.Heard published, String master) {
         return known(published.sentinel(), published.address())
                 .map(known ->
                         with(published.sentinel(), Optional.of(known.heard(published.event(), master, published.at()))))
                 .orElse(this);
     }
 
-    private SentinelReports lost(SentinelUpdate.Lost lost, PrimaryTrackingConfig followed) {
+    private SentinelReports lost(SentinelObservation.Lost lost, PrimaryTrackingConfig followed) {
         return known(lost.sentinel(), lost.address()).isPresent()
                 ? with(lost.sentinel(), Optional.empty()).counted(followed)
                 : this;

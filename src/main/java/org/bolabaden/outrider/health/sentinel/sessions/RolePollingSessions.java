@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
-import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdateMessage;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelObservation;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.replies.PrimarySettingsAndState;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class RolePollingSessions {
     private final RedisConnector dialer;
     private final HostResolver names;
-    private final SentinelUpdateBuffer out;
+    private final SentinelObservationBuffer out;
     private final InstantSource clock;
     private final Map<ConnectionTarget, Member> members = new HashMap<>();
     private final Set<Endpoint> unpromotable = ConcurrentHashMap.newKeySet();
@@ -55,7 +55,7 @@ final class RolePollingSessions {
         }
     }
 
-    RolePollingSessions(RedisConnector dialer, HostResolver names, SentinelUpdateBuffer out, InstantSource clock) {
+    RolePollingSessions(RedisConnector dialer, HostResolver names, SentinelObservationBuffer out, InstantSource clock) {
         this.dialer = dialer;
         this.names = names;
         this.out = out;
@@ -137,9 +137,9 @@ final class RolePollingSessions {
                                 names.canonical(replica.of(), watch.listed().keySet()), replica.linked())
                         : role;
                 // An answer that finds the buffer full is dropped; the next one follows within a second.
-                out.offer(new SentinelUpdateMessage(
+                out.offer(new SentinelObservationMessage(
                         service,
-                        new SentinelUpdate.Answered(now, session.place().address(), said, asked)));
+                        new SentinelObservation.Answered(now, session.place().address(), said, asked)));
             });
             if (!member.up) {
                 setStatus(member, true, null);

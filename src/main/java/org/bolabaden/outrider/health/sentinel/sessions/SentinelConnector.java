@@ -22,7 +22,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdateMessage;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.replies.PrimarySettingsAndState;
@@ -39,7 +39,7 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The incoming connector {@code redis-sentinel}. It puts a {@link SentinelUpdateMessage} on its one channel for everything that
+ * The incoming connector {@code redis-sentinel}. It puts a {@link SentinelObservationMessage} on its one channel for everything that
  * a Sentinel or a listed Redis server says. {@link #follow} tells it which servers to listen to, because the registry
  * changes at run time.
  *
@@ -55,7 +55,7 @@ public class SentinelConnector implements InboundConnector {
     private static final int LARGEST_ANSWER = 1024 * 1024;
     private static final Duration CONNECTING = Duration.ofSeconds(1);
 
-    private final SentinelUpdateBuffer buffer = new SentinelUpdateBuffer(CAPACITY);
+    private final SentinelObservationBuffer buffer = new SentinelObservationBuffer(CAPACITY);
     private final Context loop;
     private final WorkerExecutor nameWorkers;
     private final WorkerExecutor fileWorkers;

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryTrackingConfig;
-import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdateMessage;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
@@ -43,7 +43,7 @@ final class SentinelSessions {
 
     private final RedisConnector dialer;
     private final HostResolver names;
-    private final SentinelUpdateBuffer out;
+    private final SentinelObservationBuffer out;
     private final InstantSource clock;
     private final EventSink events;
     private final Map<ConnectionTarget, Member> members = new HashMap<>();
@@ -58,7 +58,7 @@ final class SentinelSessions {
     /** One Sentinel, reached with one login and TLS setting. */
     private static final class Member {
         private final SentinelSession session;
-        private final Map<ServiceName, SentinelUpdateSequencer> relays = new HashMap<>();
+        private final Map<ServiceName, SentinelObservationSequencer> relays = new HashMap<>();
         private final Map<ServiceName, Map<SentinelId, Endpoint>> others = new HashMap<>();
         private final Map<ServiceName, SentinelFailoverReadiness> facts = new HashMap<>();
         private final Map<ServiceName, String> silent = new HashMap<>();
@@ -84,7 +84,7 @@ final class SentinelSessions {
     SentinelSessions(
             RedisConnector dialer,
             HostResolver names,
-            SentinelUpdateBuffer out,
+            SentinelObservationBuffer out,
             InstantSource clock,
             EventSink events) {
         this.dialer = dialer;
@@ -173,9 +173,9 @@ final class SentinelSessions {
                 });
         services.forEach(service -> member.relays.computeIfAbsent(
                 service,
-                name -> new SentinelUpdateSequencer(
+                name -> new SentinelObservationSequencer(
                         member.session.place().address(),
-                        signal -> out.offer(new SentinelUpdateMessage(name, signal)))));
+                        signal -> out.offer(new SentinelObservationMessage(name, signal)))));
         member.session.about(
                 services.stream()
                         .map(followed::get)
@@ -183,7 +183,7 @@ final class SentinelSessions {
                         .map(PrimaryTrackingConfig::master)
                         .collect(Collectors.toSet()),
                 services.stream().filter(urgent::contains).collect(Collectors.toSet()));
-        member.relays.values().forEach(SentinelUpdateSequencer::settled);
+        member.relays.values().forEach(SentinelObservationSequencer::settled);
     }
 
     /** Records that the Sentinel is subscribed to, has given its id, and answers. */
@@ -223,7 +223,7 @@ final class SentinelSessions {
             Member member, ServiceName service, SentinelMasterReply view, Map<SentinelId, Endpoint> others) {
         Optional<SentinelId> id = member.session.id();
         PrimaryTrackingConfig about = followed.get(service);
-        SentinelUpdateSequencer relay = member.relays.get(service);
+        SentinelObservationSequencer relay = member.relays.get(service);
         if (id.isEmpty() || about == null || relay == null) {
             return true;
         }

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.PeerAdmission;
 import org.bolabaden.outrider.fleet.peers.PeerRequestSender;
 import org.bolabaden.outrider.fleet.peers.auth.AuthenticationInfoHeader;
-import org.bolabaden.outrider.fleet.peers.auth.Nonces;
+import org.bolabaden.outrider.fleet.peers.auth.NonceIssuer;
 import org.bolabaden.outrider.fleet.peers.auth.PeerHmacKey;
 import org.bolabaden.outrider.fleet.peers.auth.PeerRequestNonces;
 import org.bolabaden.outrider.fleet.peers.auth.PeerToken;
@@ -37,14 +37,14 @@ public class PeerAuthentication {
     private final TokenCheck tokens;
     private final ConnectionTimeouts connections;
     private final PeerToken token;
-    private final Nonces nonces;
+    private final NonceIssuer nonces;
 
     PeerAuthentication(SidecarComponents stages, TokenCheck tokens, ConnectionTimeouts connections) {
         this.stages = stages;
         this.tokens = tokens;
         this.connections = connections;
         this.token = stages.peers().token();
-        this.nonces = new Nonces(System::nanoTime, token::random);
+        this.nonces = new NonceIssuer(System::nanoTime, token::random);
     }
 
     /**

@@ -6,7 +6,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.peers.Peers;
-import org.bolabaden.outrider.fleet.routing.ServiceContainers;
+import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
 import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
@@ -31,13 +31,13 @@ public record BackendTrafficDetails(
     /** Returns the details of each backend by the latest verdict, for one answer of the API. */
     static Source of(SidecarComponents stages) {
         Peers fleet = stages.peers().fleet();
-        ServiceContainers own = stages.discovery().view().serviceContainers();
+        ContainerNamesByService own = stages.discovery().view().serviceContainers();
         BackendRequestFailures failing = new BackendRequestFailures(
                 stages.verdict().latest().map(Verdict::causes).orElse(List.of()));
         return (backend, serving) -> {
             Optional<NodeReport> report = fleet.of(backend.node()).flatMap(Peer::view);
-            ServiceContainers runs =
-                    backend.local() ? own : report.map(NodeReport::runs).orElse(ServiceContainers.NONE);
+            ContainerNamesByService runs =
+                    backend.local() ? own : report.map(NodeReport::runs).orElse(ContainerNamesByService.NONE);
             List<SiteRequestPathFault> faults = backend.local()
                     ? stages.frontDoor().failedContainers()
                     : report.map(NodeReport::faults).orElse(List.of());

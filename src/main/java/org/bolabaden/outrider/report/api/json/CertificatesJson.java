@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderService;
 import org.bolabaden.outrider.apply.certificates.CertificateRanking;
-import org.bolabaden.outrider.apply.certificates.CertificateStage;
+import org.bolabaden.outrider.apply.certificates.CertificateSyncStage;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificateStatus;
@@ -72,7 +72,7 @@ public final class CertificatesJson {
     public record Renewals(List<List<String>> renewing) {}
 
     public static Listing of(SidecarComponents stages, Instant now) {
-        CertificateStage stage = stages.certificates();
+        CertificateSyncStage stage = stages.certificates();
         Map<String, List<CertificateMetadata>> byNode = new TreeMap<>();
         stage.report().ifPresent(own -> {
             byNode.put(stages.settings().node().value(), own.held());

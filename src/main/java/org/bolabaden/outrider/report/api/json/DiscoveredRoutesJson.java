@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
 import org.bolabaden.outrider.fleet.discovery.ServicesYamlLabelDrift;
@@ -218,8 +218,8 @@ public final class DiscoveredRoutesJson {
                                         .distinct()
                                         .toList()),
                                 Optional.of(service.copies())
-                                        .filter(ReplicaMode::isSaid)
-                                        .map(ReplicaMode::word),
+                                        .filter(ReplicaTrafficPolicy::isSaid)
+                                        .map(ReplicaTrafficPolicy::word),
                                 access)))
                 .toList();
     }
@@ -276,6 +276,6 @@ public final class DiscoveredRoutesJson {
                         route.apart().stream().map(NodeName::value).toList(),
                         Optional.of(route.copies())
                                 .filter(said -> said.isSaid())
-                                .map(ReplicaMode::word)));
+                                .map(ReplicaTrafficPolicy::word)));
     }
 }

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
-import org.bolabaden.outrider.report.stages.MaintenanceAccessAdvice;
+import org.bolabaden.outrider.report.stages.MaintenancePageBypassAdvice;
 import org.bolabaden.outrider.report.stages.SidecarComponents;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
@@ -130,10 +130,12 @@ public final class DrainsJson {
         // A node without backends has no sessions, although HAProxy says nothing of it.
         Optional<Map<BackendId, BackendSessionCounter.Busy>> open =
                 Optional.of(servers).filter(known -> !known.isEmpty() || drained.isEmpty());
-        Optional<MaintenanceAccessAdvice> closed = drain.closure().isPresent()
-                        && drain.target() instanceof DrainTarget.OfService of
-                ? stages.services().service(of.service()).map(service -> new MaintenanceAccessAdvice(stages, service))
-                : Optional.empty();
+        Optional<MaintenancePageBypassAdvice> closed =
+                drain.closure().isPresent() && drain.target() instanceof DrainTarget.OfService of
+                        ? stages.services()
+                                .service(of.service())
+                                .map(service -> new MaintenancePageBypassAdvice(stages, service))
+                        : Optional.empty();
         return new Drain(
                 drain.target().toString(),
                 drain.target().kind().word(),
@@ -155,10 +157,10 @@ public final class DrainsJson {
                 Optional.empty(),
                 drain.closure()
                         .map(closure -> new ClosedSite(
-                                closure.site(), closure.message(), closed.flatMap(MaintenanceAccessAdvice::look))));
+                                closure.site(), closure.message(), closed.flatMap(MaintenancePageBypassAdvice::look))));
     }
 
-    private static DrainThere there(DrainId drain, Peer peer, Optional<MaintenanceAccessAdvice> closed) {
+    private static DrainThere there(DrainId drain, Peer peer, Optional<MaintenancePageBypassAdvice> closed) {
         Optional<RemainingSessions> left =
                 peer.view().flatMap(view -> Optional.ofNullable(view.left().get(drain)));
         return new DrainThere(

@@ -13,10 +13,10 @@ import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.siteprobes.MissingDnsRecordCheck;
 import org.bolabaden.outrider.report.stages.NodeStateWithVerdict;
 import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.report.verdict.RequestPathDestination;
 import org.bolabaden.outrider.report.verdict.RequestPathTracer;
 import org.bolabaden.outrider.report.verdict.ServiceHostNameIndex;
 import org.bolabaden.outrider.report.verdict.StepResult;
-import org.bolabaden.outrider.report.verdict.TracedServiceAndBackend;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -65,7 +65,7 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
         if (passed.isPresent()) {
             return of(
                     passed.get().copies().name().host(),
-                    Optional.of(TracedServiceAndBackend.of(passed.get())),
+                    Optional.of(RequestPathDestination.of(passed.get())),
                     judged,
                     stages);
         }
@@ -90,11 +90,11 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
                                         ServiceHostNameIndex.of(plan.service()).findFirst()))
                 .orElseThrow(() ->
                         new NotFoundException("the service " + plan.service().name() + " has no host name"));
-        return of(host, Optional.of(TracedServiceAndBackend.of(plan, judged.state())), judged, stages);
+        return of(host, Optional.of(RequestPathDestination.of(plan, judged.state())), judged, stages);
     }
 
     private static NameJson of(
-            String host, Optional<TracedServiceAndBackend> to, NodeStateWithVerdict judged, SidecarComponents stages)
+            String host, Optional<RequestPathDestination> to, NodeStateWithVerdict judged, SidecarComponents stages)
             throws InterruptedException {
         RequestPathTracer steps = new RequestPathTracer(judged.state(), judged.overview(), host, to);
         return new NameJson(

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.render.OutputStatus;
+import org.bolabaden.outrider.apply.render.RenderedFileStatus;
 import org.bolabaden.outrider.config.distribution.RegistrySyncStatus;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.peers.Peer;
@@ -163,7 +163,8 @@ public final class StatusJson {
     private static boolean isSettled(SidecarComponents stages) {
         return stages.registry().error().isEmpty()
                 && stages.distribution().status().remoteError().isEmpty()
-                && stages.outputs().statuses().stream().allMatch(output -> output.state() == OutputStatus.State.LIVE);
+                && stages.outputs().statuses().stream()
+                        .allMatch(output -> output.state() == RenderedFileStatus.State.LIVE);
     }
 
     public static RegistryStatus registry(SidecarComponents stages) {
@@ -182,7 +183,7 @@ public final class StatusJson {
     }
 
     /** Converts the states of the rendered files to JSON. */
-    public static List<Output> outputs(List<OutputStatus> outputs) {
+    public static List<Output> outputs(List<RenderedFileStatus> outputs) {
         return outputs.stream()
                 .map(output -> new Output(
                         output.template().output().toString(),

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
-import org.bolabaden.outrider.plan.EventSilences;
+import org.bolabaden.outrider.plan.EventMutingRules;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -135,7 +135,7 @@ public final class StatusPageJson {
                 overview,
                 health,
                 stages.proxies(),
-                EventSilences.planned(stages.services(), stages.drains().inForce(), Instant.now()),
+                EventMutingRules.planned(stages.services(), stages.drains().inForce(), Instant.now()),
                 BackendTrafficDetails.of(stages),
                 latency);
         return new Page(
@@ -162,7 +162,7 @@ public final class StatusPageJson {
             Verdict overview,
             Map<BackendId, BackendHealth> health,
             BackendsReceivingTraffic proxies,
-            EventSilences planned,
+            EventMutingRules planned,
             BackendTrafficDetails.Source details,
             boolean latency) {
         List<Row> of(Plan plan, Predicate<Service> asked) {

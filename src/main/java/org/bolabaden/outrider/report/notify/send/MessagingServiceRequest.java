@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.report.notify.AlertmanagerBody;
 import org.bolabaden.outrider.report.notify.DiscordBody;
-import org.bolabaden.outrider.report.notify.Message;
+import org.bolabaden.outrider.report.notify.NotificationMessage;
 import org.bolabaden.outrider.report.notify.PlainTextBodies;
 
 /** The single HTTP request that delivers a message to a messaging service. */
@@ -21,12 +21,12 @@ record MessagingServiceRequest(HttpMethod method, URI url, Map<String, String> h
     }
 
     static MessagingServiceRequest of(
-            MessageWithIdempotencyKey delivery,
+            NotificationWithIdempotencyKey delivery,
             NotificationReceiver.Channel channel,
             NotificationReceiver.Pace pace,
             ReceiverSecretReader secrets)
             throws IOException {
-        Message message = delivery.message();
+        NotificationMessage message = delivery.message();
         URI url = secrets.url(channel.url());
         String token = channel.tokenFile().isPresent()
                 ? secrets.secret(channel.tokenFile().get())
@@ -57,7 +57,7 @@ record MessagingServiceRequest(HttpMethod method, URI url, Map<String, String> h
     }
 
     /** Adds {@code wait=true}, without which Discord reports success before it has validated the message. */
-    static MessagingServiceRequest toDiscord(Message message, URI url) {
+    static MessagingServiceRequest toDiscord(NotificationMessage message, URI url) {
         String others = Stream.ofNullable(url.getRawQuery())
                 .flatMap(query -> Stream.of(query.split("&", -1)))
                 .filter(pair -> !pair.isEmpty() && !pair.startsWith("wait="))

@@ -30,20 +30,20 @@ import org.bolabaden.outrider.support.observe.RecordedEvent;
 /** The stage that notifies all receivers. It follows the verdict, the event log, and the settings as they change. */
 public final class NotificationDispatcher implements Stage, DiagnosticsProvider {
     private final String node;
-    private final MessageSender sender;
+    private final NotificationSender sender;
     private final InstantSource clock;
     private final EventLog events;
     private final DeliveryCounts counts;
     private final LatestVerdict verdict;
     private final Supplier<Plan> plan;
     private final Runnable unfollow;
-    private volatile PeerDeliverySync link = PeerDeliverySync.NONE;
+    private volatile PeerNotificationExchange link = PeerNotificationExchange.NONE;
     private volatile Map<String, ReceiverWorker> receiverWorkers = Map.of();
 
     /** Subscribes to the verdict and the event log. No receiver is notified before {@link #follow} is called. */
     public NotificationDispatcher(
             String node,
-            MessageSender sender,
+            NotificationSender sender,
             InstantSource clock,
             EventLog events,
             DeliveryCounts counts,
@@ -73,7 +73,7 @@ public final class NotificationDispatcher implements Stage, DiagnosticsProvider 
     }
 
     /** Takes the way to the peers, whose stage is made after this one. */
-    public void shareWith(PeerDeliverySync peers) {
+    public void shareWith(PeerNotificationExchange peers) {
         link = peers;
     }
 

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
 import org.bolabaden.outrider.report.notify.FiringAlerts;
-import org.bolabaden.outrider.report.notify.Message;
+import org.bolabaden.outrider.report.notify.FleetNotificationLock;
+import org.bolabaden.outrider.report.notify.NotificationMessage;
 import org.bolabaden.outrider.report.notify.NotificationTracker;
-import org.bolabaden.outrider.report.notify.NotificationTurnCoordinator;
 import org.bolabaden.outrider.report.notify.ReceiverEventFilter;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
@@ -43,7 +43,7 @@ final class ReceiverWorker implements AutoCloseable {
     private static final Duration LONGEST_SLEEP = Duration.ofMinutes(1);
     private static final Duration LONGEST_TURN = Duration.ofMinutes(5);
 
-    private final MessageSender sender;
+    private final NotificationSender sender;
     private final InstantSource clock;
     private final EventSink events;
     private final DeliveryCounts counts;
@@ -55,25 +55,25 @@ final class ReceiverWorker implements AutoCloseable {
     private final AtomicReference<@Nullable List<Cause>> inherited = new AtomicReference<>();
     private final PeriodicWorker worker;
     private final DeliveryFailureReporter fault;
-    private final Supplier<PeerDeliverySync> link;
-    private final NotificationTurnCoordinator sendingTurn;
+    private final Supplier<PeerNotificationExchange> link;
+    private final FleetNotificationLock sendingTurn;
     private final ReceiverFingerprint identity = new ReceiverFingerprint();
     private volatile Optional<AlertDeliveryReport> report = Optional.empty();
     private volatile NotificationReceiver receiver;
     // This field and the following ones are used only by the worker's thread.
     private NotificationReceiver followed;
-    private Optional<MessageWithIdempotencyKey> undelivered = Optional.empty();
+    private Optional<NotificationWithIdempotencyKey> undelivered = Optional.empty();
     private Optional<DeliveryRetrySchedule> retries = Optional.empty();
 
     ReceiverWorker(
             NotificationReceiver receiver,
             String node,
-            MessageSender sender,
+            NotificationSender sender,
             InstantSource clock,
             EventSink events,
             DeliveryCounts counts,
             Supplier<Optional<FiringAlerts>> alarms,
-            Supplier<PeerDeliverySync> link) {
+            Supplier<PeerNotificationExchange> link) {
         this.link = link;
         this.alarms = alarms;
         this.receiver = receiver;
@@ -83,7 +83,7 @@ final class ReceiverWorker implements AutoCloseable {
         this.events = events;
         this.counts = counts;
         this.fault = new DeliveryFailureReporter(receiver.name(), events);
-        this.sendingTurn = new NotificationTurnCoordinator(node);
+        this.sendingTurn = new FleetNotificationLock(node);
         this.tracker = new NotificationTracker(node, ReceiverEventFilter.of(receiver), clock.instant());
         this.worker = new PeriodicWorker(
                 "notify-" + receiver.name(), LONGEST_TURN, LONGEST_SLEEP, Duration.ZERO, this::turn, this::failed);
@@ -218,12 +218,13 @@ final class ReceiverWorker implements AutoCloseable {
     }
 
     private void send(Instant now) throws InterruptedException {
-        Message message = tracker.message(now);
+        NotificationMessage message = tracker.message(now);
         if (message.items().isEmpty() && message.missed() == 0) {
             return;
         }
-        MessageWithIdempotencyKey delivery =
-                undelivered.map(last -> last.retry(message)).orElseGet(() -> MessageWithIdempotencyKey.first(message));
+        NotificationWithIdempotencyKey delivery = undelivered
+                .map(last -> last.retry(message))
+                .orElseGet(() -> NotificationWithIdempotencyKey.first(message));
         switch (sender.deliver(delivery, followed)) {
             case DeliveryOutcome.Delivered taken -> {
                 markDelivered(message);
@@ -248,7 +249,7 @@ final class ReceiverWorker implements AutoCloseable {
         }
     }
 
-    private void markDelivered(Message message) {
+    private void markDelivered(NotificationMessage message) {
         tracker.told(message);
         undelivered = Optional.empty();
         retries = Optional.empty();

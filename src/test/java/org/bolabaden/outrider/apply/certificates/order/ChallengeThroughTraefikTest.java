@@ -17,7 +17,7 @@ import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.AcmeChallengeReachability;
 import org.bolabaden.outrider.fleet.traefik.AcmeChallengeRelayRouters;
-import org.bolabaden.outrider.fleet.traefik.AcmeOrderChallengeRouters;
+import org.bolabaden.outrider.fleet.traefik.AcmeHttp01ChallengeRouters;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -121,7 +121,7 @@ class ChallengeThroughTraefikTest {
 
             StartedFiles.WRITER.keep(
                     List.of(traefik.provided().resolve("outrider.yaml")),
-                    new AcmeOrderChallengeRouters(path, List.of(HOST), at, false, List.of()));
+                    new AcmeHttp01ChallengeRouters(path, List.of(HOST), at, false, List.of()));
 
             await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(() -> assertThat(curl(traefik, "GET", AcmeChallengeRelayRouters.PATH + TOKEN))
@@ -165,7 +165,7 @@ class ChallengeThroughTraefikTest {
             listener.listen(at);
 
             StartedFiles.WRITER.keep(
-                    rendered, new AcmeOrderChallengeRouters(path, List.of(HOST), at, true, List.of(NODE)));
+                    rendered, new AcmeHttp01ChallengeRouters(path, List.of(HOST), at, true, List.of(NODE)));
 
             await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(
@@ -176,7 +176,7 @@ class ChallengeThroughTraefikTest {
             assertThat(from(NODE, traefik, "/cart", "-u", "ada:password")).endsWith("418");
 
             StartedFiles.WRITER.keep(
-                    rendered, new AcmeOrderChallengeRouters(path, List.of(HOST), at, false, List.of(NODE)));
+                    rendered, new AcmeHttp01ChallengeRouters(path, List.of(HOST), at, false, List.of(NODE)));
 
             assertThat(from(VISITOR, traefik, "/cart", "-L", "-u", "ada:password"))
                     .endsWith("418");

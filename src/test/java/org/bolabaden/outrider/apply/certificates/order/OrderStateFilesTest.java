@@ -34,7 +34,8 @@ class OrderStateFilesTest {
     }
 
     private void assertIsWrittenBack(String content) {
-        NodeOrderReport report = OrderReportJson.read(content).orElseThrow();
+        NodeCertificateOrderStatus report =
+                NodeCertificateOrderStatusJson.read(content).orElseThrow();
         OrderStateFiles files = new OrderStateFiles(scratch, event -> Assertions.fail(event.toString()));
 
         files.save(report);
@@ -42,7 +43,7 @@ class OrderStateFilesTest {
         assertThat(scratch.resolve("certificates/orders/orders.json"))
                 .content()
                 .isEqualTo(content)
-                .isEqualTo(OrderReportJson.write(report));
+                .isEqualTo(NodeCertificateOrderStatusJson.write(report));
         assertThat(files.read(report.remembering(Optional.empty(), Map.of())).history())
                 .isEqualTo(report.history());
     }

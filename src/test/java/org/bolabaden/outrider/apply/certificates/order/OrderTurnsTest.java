@@ -52,7 +52,7 @@ class OrderTurnsTest {
     void ofSevenClaimsAtTheSameInstantOneGoesOn() {
         fleet.nodes.forEach(node -> node.see(fleet.wanted, List.of(), List.of(), fleet.now));
         assertThat(fleet.nodes).allMatch(node -> node.book.claim(fleet.now));
-        Map<SimulatedOrderer, NodeOrderReport> told =
+        Map<SimulatedOrderer, NodeCertificateOrderStatus> told =
                 fleet.nodes.stream().collect(Collectors.toMap(node -> node, node -> node.book.report()));
 
         fleet.nodes.forEach(node -> node.see(

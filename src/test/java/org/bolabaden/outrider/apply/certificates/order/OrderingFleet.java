@@ -11,7 +11,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
+import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
@@ -58,8 +58,8 @@ public final class OrderingFleet {
         Instant end = now.plus(time);
         while (now.isBefore(end)) {
             step();
-            Instant next = up().stream().map(node -> node.next(now)).reduce(end, TimeComparisons::least);
-            now = TimeComparisons.greatest(next, now.plusSeconds(1));
+            Instant next = up().stream().map(node -> node.next(now)).reduce(end, TimeMinMax::least);
+            now = TimeMinMax.greatest(next, now.plusSeconds(1));
             watcher.run();
         }
     }
@@ -86,7 +86,7 @@ public final class OrderingFleet {
 
     private void hear() {
         List<SimulatedOrderer> up = up();
-        Map<SimulatedOrderer, NodeOrderReport> told = new HashMap<>();
+        Map<SimulatedOrderer, NodeCertificateOrderStatus> told = new HashMap<>();
         up.forEach(node -> told.put(node, node.book.report()));
         for (SimulatedOrderer node : up) {
             List<SimulatedOrderer> peers = up.stream()

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.certificates.CertificateStage;
+import org.bolabaden.outrider.apply.certificates.CertificateSyncStage;
 import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeServerClock;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01TokenFetcher;
@@ -58,7 +58,7 @@ final class OrderingNode implements AutoCloseable, PeerCertificateSource {
     private final String name;
     private final Path directory;
     private final Vertx vertx;
-    private volatile CertificateStage certificates;
+    private volatile CertificateSyncStage certificates;
     private volatile CertificateOrderingStage orders;
 
     /** @param watcher further lines of watcher.yaml */
@@ -101,7 +101,7 @@ final class OrderingNode implements AutoCloseable, PeerCertificateSource {
         Configuration running = configuration();
         NodeSettings settings = running.settings();
         AcmeServerClock clock = new AcmeServerClock(Clock.offset(Clock.systemUTC(), clockError));
-        CertificateStage held = new CertificateStage(
+        CertificateSyncStage held = new CertificateSyncStage(
                 this,
                 StartedFiles.WRITER,
                 Optional::empty,
@@ -138,7 +138,7 @@ final class OrderingNode implements AutoCloseable, PeerCertificateSource {
     }
 
     private void tellPeers() {
-        peers.stream().flatMap(peer -> Stream.ofNullable(peer.certificates)).forEach(CertificateStage::heard);
+        peers.stream().flatMap(peer -> Stream.ofNullable(peer.certificates)).forEach(CertificateSyncStage::heard);
     }
 
     @Override
@@ -146,7 +146,7 @@ final class OrderingNode implements AutoCloseable, PeerCertificateSource {
         return peers.stream()
                 .map(peer -> {
                     Optional<NodeCertificateInventory> report =
-                            Optional.ofNullable(peer.certificates).flatMap(CertificateStage::report);
+                            Optional.ofNullable(peer.certificates).flatMap(CertificateSyncStage::report);
                     return new PeerCertificateStatus(
                             new NodeName(peer.name),
                             report.isPresent() ? PeerCertificateStatus.Contact.UP : PeerCertificateStatus.Contact.DOWN,

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 
 class PeerAcmeAccountVerifierTest {
     private static final String OURS = "o".repeat(43);
-    private static final String REPORT =
-            OrderReportJson.write(NodeOrderReport.empty(new NodeName("alder"), "https://ca.example.org/dir", OURS));
+    private static final String REPORT = NodeCertificateOrderStatusJson.write(
+            NodeCertificateOrderStatus.empty(new NodeName("alder"), "https://ca.example.org/dir", OURS));
 
     static PeerAcmeAccountVerifier under(String token) {
         return new PeerAcmeAccountVerifier(
@@ -21,7 +21,9 @@ class PeerAcmeAccountVerifierTest {
         String proven = under("token").added(REPORT);
 
         assertThat(under("token").holdsFor(proven)).isTrue();
-        assertThat(OrderReportJson.read(proven)).isPresent().isEqualTo(OrderReportJson.read(REPORT));
+        assertThat(NodeCertificateOrderStatusJson.read(proven))
+                .isPresent()
+                .isEqualTo(NodeCertificateOrderStatusJson.read(REPORT));
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01Solver;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalWindow;
-import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
+import org.bolabaden.outrider.apply.certificates.order.acme.TimeMinMax;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
@@ -48,7 +48,8 @@ final class SimulatedOrderer {
     SimulatedOrderer(String name, LetsEncryptModel authority) {
         this.name = new NodeName(name);
         this.authority = authority;
-        disk = OrderReportJson.write(NodeOrderReport.empty(this.name, LetsEncryptModel.DIRECTORY, "t".repeat(43)));
+        disk = NodeCertificateOrderStatusJson.write(
+                NodeCertificateOrderStatus.empty(this.name, LetsEncryptModel.DIRECTORY, "t".repeat(43)));
     }
 
     boolean isUp() {
@@ -56,7 +57,7 @@ final class SimulatedOrderer {
     }
 
     void start(Instant now) {
-        book = new OrderPlanner(OrderReportJson.read(disk).orElseThrow());
+        book = new OrderPlanner(NodeCertificateOrderStatusJson.read(disk).orElseThrow());
         upSince = Optional.of(now);
         correction = Duration.ZERO;
         nextQuestion = now;
@@ -65,7 +66,7 @@ final class SimulatedOrderer {
 
     void die() {
         if (isUp()) {
-            disk = OrderReportJson.write(book.toKeep());
+            disk = NodeCertificateOrderStatusJson.write(book.toKeep());
             upSince = Optional.empty();
         }
     }
@@ -87,7 +88,7 @@ final class SimulatedOrderer {
     void see(
             List<RequiredCertificate> wanted,
             List<CertificateMetadata> ofPeers,
-            List<NodeOrderReport> peers,
+            List<NodeCertificateOrderStatus> peers,
             Instant now) {
         if (!cannotFetch) {
             ofPeers.forEach(certificate -> take(certificate, now));
@@ -146,6 +147,6 @@ final class SimulatedOrderer {
     Instant next(Instant now) {
         return book.work(time(now)).values().stream()
                 .map(at -> now.plus(Duration.between(time(now), at)))
-                .reduce(nextQuestion, TimeComparisons::least);
+                .reduce(nextQuestion, TimeMinMax::least);
     }
 }

@@ -71,12 +71,12 @@ public final class HostileProviders {
     }
 
     private static Reading message(TsigKey own, byte[] input) throws IOException {
-        WireMessage.Answer answer = WireMessage.read(input);
-        for (WireRecord record : answer.answers()) {
+        DnsMessageCodec.Answer answer = DnsMessageCodec.read(input);
+        for (DnsResourceRecord record : answer.answers()) {
             RecordOwnerComment.read(record.text());
         }
         try {
-            own.verify(answer, new Bytes(""), 1);
+            own.verify(answer, new ImmutableByteArray(""), 1);
             return Reading.taken();
         } catch (IOException unsigned) {
             return Reading.taken().telling(String.valueOf(unsigned.getMessage()));

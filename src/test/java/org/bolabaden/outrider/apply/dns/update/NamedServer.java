@@ -64,7 +64,7 @@ public final class NamedServer implements AutoCloseable {
         await().atMost(Duration.ofSeconds(30))
                 .ignoreExceptions()
                 .until(() -> !new NameServerClient(new Endpoint("127.0.0.1", port))
-                        .query("ns.example.org", WireRecord.A, Optional.empty())
+                        .query("ns.example.org", DnsResourceRecord.A, Optional.empty())
                         .answers()
                         .isEmpty());
     }
@@ -159,10 +159,10 @@ public final class NamedServer implements AutoCloseable {
     /** The IPv4 addresses of that name, also through aliases. */
     public List<InetAddress> addresses(String name) throws IOException {
         List<InetAddress> addresses = new ArrayList<>();
-        for (WireRecord record : new NameServerClient(new Endpoint("127.0.0.1", port))
-                .query(name, WireRecord.A, Optional.empty())
+        for (DnsResourceRecord record : new NameServerClient(new Endpoint("127.0.0.1", port))
+                .query(name, DnsResourceRecord.A, Optional.empty())
                 .answers()) {
-            if (record.type() == WireRecord.A) {
+            if (record.type() == DnsResourceRecord.A) {
                 addresses.add(InetAddress.getByAddress(record.data().array()));
             }
         }
@@ -172,8 +172,8 @@ public final class NamedServer implements AutoCloseable {
     /** The TXT records of that name. */
     public List<String> texts(String name) throws IOException {
         return new NameServerClient(new Endpoint("127.0.0.1", port))
-                .query(name, WireRecord.TXT, Optional.empty()).answers().stream()
-                        .map(WireRecord::text)
+                .query(name, DnsResourceRecord.TXT, Optional.empty()).answers().stream()
+                        .map(DnsResourceRecord::text)
                         .toList();
     }
 

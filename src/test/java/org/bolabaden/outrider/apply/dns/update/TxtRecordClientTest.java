@@ -71,11 +71,11 @@ class TxtRecordClientTest {
                     .isEqualTo(List.of(1, 2).contains(steps.indexOf(step)));
         }
         assertThat(new NameServerClient(new Endpoint("127.0.0.1", server.port()))
-                        .query("shop.spf.example.org", WireRecord.A, Optional.empty())
+                        .query("shop.spf.example.org", DnsResourceRecord.A, Optional.empty())
                         .answers())
                 .as("no alias is left")
-                .extracting(WireRecord::type)
-                .containsExactly(WireRecord.A);
+                .extracting(DnsResourceRecord::type)
+                .containsExactly(DnsResourceRecord.A);
     }
 
     private interface Step {

@@ -10,15 +10,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import org.bolabaden.outrider.apply.render.check.PreviousOutput;
+import org.bolabaden.outrider.apply.render.check.PreviousRenderedFile;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.CheckModel;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.Ipv6Model;
-import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
+import org.bolabaden.outrider.apply.render.model.MaintenancePagesModel;
 import org.bolabaden.outrider.apply.render.model.PoolModel;
 import org.bolabaden.outrider.apply.render.model.PreservedConfigModel;
+import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules;
 import org.bolabaden.outrider.apply.render.model.RoutersModel;
 import org.bolabaden.outrider.apply.render.model.ServiceModel;
 import org.bolabaden.outrider.apply.render.model.SiteModel;
@@ -26,7 +27,6 @@ import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TlsHostMatcherSyntax;
 import org.bolabaden.outrider.apply.render.model.TlsModel;
 import org.bolabaden.outrider.apply.render.model.TraefikModel;
-import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Test;
@@ -137,16 +137,16 @@ class OccupiedPortsTest {
                         1,
                         true,
                         false,
-                        TraefikRouterPlan.OFFERED_MIDDLEWARES,
+                        RouterCoexistenceRules.OFFERED_MIDDLEWARES,
                         "",
                         ""),
                 List.of(),
                 List.of(service("redis", taken), service("mail", free)),
                 List.of(),
                 HopModel.NONE,
-                MaintenanceModel.NONE);
-        PreviousOutput earlier =
-                new PreviousOutput(TEMPLATE, Path.of("/nowhere/a.cfg"), Optional.of(file), List::of, false);
+                MaintenancePagesModel.NONE);
+        PreviousRenderedFile earlier =
+                new PreviousRenderedFile(TEMPLATE, Path.of("/nowhere/a.cfg"), Optional.of(file), List::of, false);
         return new Renderer().render(TEMPLATE, ports.leftOut(model, earlier));
     }
 

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -102,7 +102,8 @@ class ConfiguredAndDiscoveredServicesTest {
         """)).backends();
 
         assertThat(backends)
-                .map(backend -> ((Check.Http) backend.check()).request().toString())
+                .map(backend ->
+                        ((HealthCheckDefinition.Http) backend.check()).request().toString())
                 .containsOnly("HEAD /up");
         assertThat(backends)
                 .map(backend -> backend.check().schedule().interval().toSeconds())

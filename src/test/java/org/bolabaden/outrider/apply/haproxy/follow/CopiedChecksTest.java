@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
 import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -115,7 +115,8 @@ class CopiedChecksTest {
         List<Compared> all = startAllForms(version, number);
         HaproxyBackendDiscovery source = follow();
         assertThat(all)
-                .filteredOn(one -> server(source, one.backend).check() instanceof Check.Tcp == one.form.copied())
+                .filteredOn(one ->
+                        server(source, one.backend).check() instanceof HealthCheckDefinition.Tcp == one.form.copied())
                 .as("the forms that are wrongly copied or left out")
                 .isEmpty();
         List<Compared> copied = all.stream().filter(one -> one.form.copied()).toList();
@@ -192,7 +193,7 @@ class CopiedChecksTest {
 
         Map.of("primary", true, "replica", replicaPasses).forEach((name, passes) -> {
             eventually(() -> assertThat(result(haproxy.read(), name)).matches(passes ? "L7OK" : "L7(TOUT|RSP)"));
-            assertThat(server(source, name).check()).isInstanceOf(Check.Redis.class);
+            assertThat(server(source, name).check()).isInstanceOf(HealthCheckDefinition.Redis.class);
             assertThat(passes(server(source, name))).isEqualTo(passes);
         });
     }
@@ -231,7 +232,7 @@ class CopiedChecksTest {
         haproxy.configure(file.replace("/old", "/new"));
 
         HaproxyBackendDiscovery source = follow();
-        assertThat(server(source, "app").check()).isInstanceOf(Check.Tcp.class);
+        assertThat(server(source, "app").check()).isInstanceOf(HealthCheckDefinition.Tcp.class);
         assertThat(source.causes(Instant.EPOCH).toString()).contains("has changed since HAProxy loaded it");
 
         haproxy.kill();

@@ -20,8 +20,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.apply.haproxy.sync.AppliedDesiredStateVersion;
 import org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy;
-import org.bolabaden.outrider.apply.haproxy.sync.WorkerSyncConfirmation;
 import org.bolabaden.outrider.apply.render.ReloadStrategy.Outcome;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
@@ -68,7 +68,7 @@ class HaproxyReloadTest {
         assertThat(haproxy.server(REDIS, "a:1").weight()).isEqualTo(33);
         assertThat(haproxy.server(REDIS, "b:2").admin()).isEqualTo(Admin.MAINT);
         assertThat(driven.applier.proven())
-                .contains(new WorkerSyncConfirmation(haproxy.read().worker().pid(), 1));
+                .contains(new AppliedDesiredStateVersion(haproxy.read().worker().pid(), 1));
         assertThat(told).containsExactly(outcome);
     }
 

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.apply.haproxy.sync.ServerOverridesBeforeRestart;
 import org.bolabaden.outrider.plan.Plan;
@@ -35,7 +35,7 @@ final class SwitchedHaproxy implements AutoCloseable {
     final List<String> told = new CopyOnWriteArrayList<>();
     private final List<Long> applied = new CopyOnWriteArrayList<>();
     private final NonPrimarySessionCloser cutter;
-    private final HaproxyPlanApplier applier;
+    private final HaproxyReconcileLoop applier;
 
     /** One whose old workers can be reached, or not. */
     SwitchedHaproxy(HaproxyProcess haproxy, boolean master) throws IOException {
@@ -57,7 +57,7 @@ final class SwitchedHaproxy implements AutoCloseable {
                 applied.add(sequence);
             }
         };
-        applier = new HaproxyPlanApplier(
+        applier = new HaproxyReconcileLoop(
                 new RuntimeSocket(relay.address()),
                 new HaproxyConfigLocator(Optional.empty(), List.of()),
                 ServerOverridesBeforeRestart.NONE,

@@ -90,20 +90,20 @@ public final class HostileReplies {
 
     /** The replies to a line of commands, each judged by the command that it is the reply to. */
     private static Reading commands(byte[] input) {
-        List<Command> asked = List.of(
-                new Command.SetWeight(SERVER, new Weight(1)),
-                new Command.SetAddress(SERVER, InetAddress.getLoopbackAddress(), 1),
-                new Command.DeleteServer(SERVER),
-                new Command.EnableHealth(SERVER),
-                new Command.HealthUp(SERVER),
-                new Command.CountSessions(SERVER),
-                new Command.ShutSessions(SERVER));
+        List<RuntimeApiCommand> asked = List.of(
+                new RuntimeApiCommand.SetWeight(SERVER, new Weight(1)),
+                new RuntimeApiCommand.SetAddress(SERVER, InetAddress.getLoopbackAddress(), 1),
+                new RuntimeApiCommand.DeleteServer(SERVER),
+                new RuntimeApiCommand.EnableHealth(SERVER),
+                new RuntimeApiCommand.HealthUp(SERVER),
+                new RuntimeApiCommand.CountSessions(SERVER),
+                new RuntimeApiCommand.ShutSessions(SERVER));
         List<Event> events = new ArrayList<>();
         RejectedCommands refusals = new RejectedCommands(events::add);
         boolean accepted = false;
         int at = 0;
         for (String reply : RuntimeSocket.split(text(input))) {
-            Command command = asked.get(at++ % asked.size());
+            RuntimeApiCommand command = asked.get(at++ % asked.size());
             RuntimeReply judged = command.judge(reply);
             accepted |= judged.accepted();
             if (!judged.accepted()) {

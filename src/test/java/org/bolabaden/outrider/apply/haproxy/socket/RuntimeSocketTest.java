@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.AddServer;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.DeleteServer;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.EnableHealth;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.HealthUp;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.SetAddress;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.SetFullWeight;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.SetState;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.SetWeight;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.AddServer;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.DeleteServer;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.EnableHealth;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.HealthUp;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.SetAddress;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.SetFullWeight;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.SetState;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.SetWeight;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.junit.jupiter.api.Tag;
@@ -48,7 +48,7 @@ class RuntimeSocketTest {
                 .backend("pool", "server a:1 127.0.0.1:1 check inter 10s")
                 .backend("fixed", "balance source", "server a 127.0.0.1:1")
                 .start()) {
-            List<Command> commands = List.of(
+            List<RuntimeApiCommand> commands = List.of(
                     new SetState(A, Admin.DRAIN),
                     new SetState(NOBODY, Admin.READY),
                     new SetState(A, Admin.READY),
@@ -150,18 +150,18 @@ class RuntimeSocketTest {
 
     @Test
     void linesStayBelowWhatHaproxyTakes() {
-        List<Command> many = new ArrayList<>();
+        List<RuntimeApiCommand> many = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
             many.add(new SetState(new ServerRef("pool", "node" + i + ".example.org:80"), Admin.MAINT));
         }
 
-        List<List<Command>> lines = RuntimeSocket.pack(many);
+        List<List<RuntimeApiCommand>> lines = RuntimeSocket.pack(many);
 
         assertThat(lines.stream().flatMap(List::stream)).containsExactlyElementsOf(many);
         assertThat(lines)
                 .hasSizeBetween(2, 6)
                 .allSatisfy(line -> assertThat(String.join(
-                                ";", line.stream().map(Command::line).toList()))
+                                ";", line.stream().map(RuntimeApiCommand::line).toList()))
                         .hasSizeLessThan(15_000));
     }
 

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
 /** A real HAProxy and an applier that drives it, whose events are recorded. Closing stops both. */
 public final class DrivenHaproxy implements AutoCloseable {
     public final HaproxyProcess haproxy;
-    public final HaproxyPlanApplier applier;
+    public final HaproxyReconcileLoop applier;
     final List<Event> events = new CopyOnWriteArrayList<>();
     final List<Long> applied = new CopyOnWriteArrayList<>();
     final AtomicInteger drifts = new AtomicInteger();
@@ -31,11 +31,11 @@ public final class DrivenHaproxy implements AutoCloseable {
         this(haproxy, found -> 0);
     }
 
-    DrivenHaproxy(HaproxyProcess haproxy, HaproxyPlanApplier.FirstMeeting meeting) {
+    DrivenHaproxy(HaproxyProcess haproxy, HaproxyReconcileLoop.FirstMeeting meeting) {
         this(haproxy, meeting, false);
     }
 
-    DrivenHaproxy(HaproxyProcess haproxy, HaproxyPlanApplier.FirstMeeting meeting, boolean upgraded) {
+    DrivenHaproxy(HaproxyProcess haproxy, HaproxyReconcileLoop.FirstMeeting meeting, boolean upgraded) {
         this.haproxy = haproxy;
         ReconcileMetricsListener listener = new ReconcileMetricsListener() {
             @Override
@@ -64,22 +64,22 @@ public final class DrivenHaproxy implements AutoCloseable {
     }
 
     /** Returns an applier that reads no haproxy.cfg, and does not follow up on sessions after a switch. */
-    public static HaproxyPlanApplier applier(
+    public static HaproxyReconcileLoop applier(
             RuntimeSocket socket,
             EventSink events,
             ReconcileMetricsListener listener,
-            HaproxyPlanApplier.FirstMeeting meeting) {
+            HaproxyReconcileLoop.FirstMeeting meeting) {
         return applier(socket, ServerOverridesBeforeRestart.NONE, events, listener, meeting, ClockAndSleeper.SYSTEM);
     }
 
-    static HaproxyPlanApplier applier(
+    static HaproxyReconcileLoop applier(
             RuntimeSocket socket,
             ServerOverridesBeforeRestart earlier,
             EventSink events,
             ReconcileMetricsListener listener,
-            HaproxyPlanApplier.FirstMeeting meeting,
+            HaproxyReconcileLoop.FirstMeeting meeting,
             ClockAndSleeper ticks) {
-        return new HaproxyPlanApplier(
+        return new HaproxyReconcileLoop(
                 socket,
                 new HaproxyConfigLocator(Optional.empty(), List.of()),
                 earlier,

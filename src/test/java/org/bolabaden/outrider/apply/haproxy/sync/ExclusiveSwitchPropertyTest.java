@@ -23,10 +23,10 @@ import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMatcher;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.CountSessions;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.SetState;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.ShutSessions;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.CountSessions;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.SetState;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.ShutSessions;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
@@ -48,12 +48,12 @@ class ExclusiveSwitchPropertyTest {
             @ForAll @IntRange(min = 0, max = 60) int others) {
         Plan plan = plan(found.size(), offered, nameLength, others);
         ActualState actual = actual(found, nameLength, others);
-        List<List<Command>> lines = RuntimeSocket.pack(commands(plan, actual));
+        List<List<RuntimeApiCommand>> lines = RuntimeSocket.pack(commands(plan, actual));
 
         for (int pool = 0; pool < found.size(); pool++) {
             String backend = pool(pool, nameLength);
             List<ServerRef> leaving = leaving(actual, backend, offered);
-            List<List<Command>> with = lines.stream()
+            List<List<RuntimeApiCommand>> with = lines.stream()
                     .filter(line -> line.stream().anyMatch(command -> isSwitch(command, backend)))
                     .toList();
             if (!leaving.isEmpty()) {
@@ -81,20 +81,20 @@ class ExclusiveSwitchPropertyTest {
         }
     }
 
-    private static void assertMoved(List<Command> line, String backend, List<ServerRef> leaving) {
+    private static void assertMoved(List<RuntimeApiCommand> line, String backend, List<ServerRef> leaving) {
         List<Integer> at = new ArrayList<>();
         for (int i = 0; i < line.size(); i++) {
             if (isSwitch(line.get(i), backend)) {
                 at.add(i);
             }
         }
-        List<Command> between = line.subList(at.getFirst(), at.getLast() + 1);
+        List<RuntimeApiCommand> between = line.subList(at.getFirst(), at.getLast() + 1);
         assertThat(between).hasSize(at.size());
         int ready = between.getFirst() instanceof SetState first && first.admin() == Admin.READY ? 1 : 0;
-        List<Command> rest = between.subList(ready, between.size());
-        List<Command> out = new ArrayList<>();
+        List<RuntimeApiCommand> rest = between.subList(ready, between.size());
+        List<RuntimeApiCommand> out = new ArrayList<>();
         leaving.forEach(ref -> out.add(new SetState(ref, Admin.MAINT)));
-        List<Command> shut = new ArrayList<>();
+        List<RuntimeApiCommand> shut = new ArrayList<>();
         leaving.forEach(ref -> shut.add(new ShutSessions(ref)));
         assertThat(rest.subList(0, leaving.size())).containsExactlyInAnyOrderElementsOf(out);
         assertThat(rest.subList(leaving.size(), rest.size())).containsExactlyInAnyOrderElementsOf(shut);
@@ -103,7 +103,7 @@ class ExclusiveSwitchPropertyTest {
                         && command.server().backend().equals(backend));
     }
 
-    private static boolean isSwitch(Command command, String backend) {
+    private static boolean isSwitch(RuntimeApiCommand command, String backend) {
         return command.server().backend().equals(backend)
                 && (command instanceof SetState || command instanceof ShutSessions);
     }
@@ -128,7 +128,7 @@ class ExclusiveSwitchPropertyTest {
                 .ofMaxSize(12);
     }
 
-    private static List<Command> commands(Plan plan, ActualState actual) {
+    private static List<RuntimeApiCommand> commands(Plan plan, ActualState actual) {
         List<Service> services = plan.services().values().stream()
                 .map(service -> service.service())
                 .toList();

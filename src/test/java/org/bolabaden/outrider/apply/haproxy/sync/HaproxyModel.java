@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
@@ -40,33 +40,33 @@ final class HaproxyModel {
                 .toList();
     }
 
-    void apply(Command command) {
+    void apply(RuntimeApiCommand command) {
         ServerRef ref = command.server();
         ServerState now = servers.get(ref);
-        if ((now == null) != (command instanceof Command.AddServer)) {
+        if ((now == null) != (command instanceof RuntimeApiCommand.AddServer)) {
             throw new AssertionError("refused: " + command + " with " + now);
         }
-        if (command instanceof Command.DeleteServer) {
+        if (command instanceof RuntimeApiCommand.DeleteServer) {
             if (now.admin() != Admin.MAINT) {
                 throw new AssertionError("Only servers in maintenance mode can be deleted: " + now);
             }
             servers.remove(ref);
             return;
         }
-        if (command instanceof Command.AddServer add) {
+        if (command instanceof RuntimeApiCommand.AddServer add) {
             stats.put(ref, ServerDiffPropertyTest.stats(ref, add.backup()));
         }
         servers.put(ref, changed(command, now));
     }
 
-    private ServerState changed(Command command, ServerState s) {
+    private ServerState changed(RuntimeApiCommand command, ServerState s) {
         return switch (command) {
-            case Command.SetState set -> state(s, set.admin());
-            case Command.SetWeight set -> weight(s, set.weight().value());
-            case Command.SetFullWeight set -> weight(s, set.full() ? s.initialWeight() : 0);
-            case Command.SetAddress set ->
+            case RuntimeApiCommand.SetState set -> state(s, set.admin());
+            case RuntimeApiCommand.SetWeight set -> weight(s, set.weight().value());
+            case RuntimeApiCommand.SetFullWeight set -> weight(s, set.full() ? s.initialWeight() : 0);
+            case RuntimeApiCommand.SetAddress set ->
                 copy(s, set.address(), set.port(), s.operational(), s.adminBits(), s.weight(), s.checkBits());
-            case Command.EnableHealth set ->
+            case RuntimeApiCommand.EnableHealth set ->
                 copy(
                         s,
                         s.address().orElse(null),
@@ -75,7 +75,7 @@ final class HaproxyModel {
                         s.adminBits(),
                         s.weight(),
                         s.checkBits() | CHECK_ENABLED);
-            case Command.DisableHealth set ->
+            case RuntimeApiCommand.DisableHealth set ->
                 copy(
                         s,
                         s.address().orElse(null),
@@ -84,13 +84,13 @@ final class HaproxyModel {
                         s.adminBits(),
                         s.weight(),
                         s.checkBits() & ~CHECK_ENABLED);
-            case Command.HealthDown set ->
+            case RuntimeApiCommand.HealthDown set ->
                 copy(s, s.address().orElse(null), s.port(), 0, s.adminBits(), s.weight(), s.checkBits());
-            case Command.EnableAgent set -> s;
+            case RuntimeApiCommand.EnableAgent set -> s;
 
-            case Command.HealthUp set ->
+            case RuntimeApiCommand.HealthUp set ->
                 copy(s, s.address().orElse(null), s.port(), 2, s.adminBits(), s.weight(), s.checkBits());
-            case Command.AddServer add ->
+            case RuntimeApiCommand.AddServer add ->
                 new ServerState(
                         add.server(),
                         Optional.of(add.address()),
@@ -103,9 +103,9 @@ final class HaproxyModel {
                         CHECK_CONFIGURED,
                         0,
                         0);
-            case Command.CountSessions count -> s;
-            case Command.ShutSessions shut -> s;
-            case Command.DeleteServer delete -> throw new AssertionError("handled");
+            case RuntimeApiCommand.CountSessions count -> s;
+            case RuntimeApiCommand.ShutSessions shut -> s;
+            case RuntimeApiCommand.DeleteServer delete -> throw new AssertionError("handled");
         };
     }
 
@@ -148,9 +148,9 @@ final class HaproxyModel {
     }
 
     /** All states that the pool goes through, the first and the last included. */
-    List<Integer> servingAfterEach(String backend, List<Command> commands) {
+    List<Integer> servingAfterEach(String backend, List<RuntimeApiCommand> commands) {
         List<Integer> counts = new ArrayList<>(List.of(servingIn(backend).size()));
-        for (Command command : commands) {
+        for (RuntimeApiCommand command : commands) {
             apply(command);
             counts.add(servingIn(backend).size());
         }

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.TcpServer;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -47,7 +47,7 @@ class OwnChangesHaproxyTest {
 
     private TcpServer checked;
     private HaproxyProcess haproxy;
-    private HaproxyPlanApplier applier;
+    private HaproxyReconcileLoop applier;
     private long sequence;
     private ReconcileMetricsListener listener = ReconcileMetricsListener.NONE;
     private HaproxyVersion version = HaproxyVersion.V2_6;
@@ -99,7 +99,7 @@ class OwnChangesHaproxyTest {
 
     private void apply(Plans plans) {
         applier.submit(plans.plan(++sequence));
-        eventually(() -> assertThat(applier.proven().map(WorkerSyncConfirmation::sequence))
+        eventually(() -> assertThat(applier.proven().map(AppliedDesiredStateVersion::sequence))
                 .contains(sequence));
     }
 
@@ -304,7 +304,7 @@ class OwnChangesHaproxyTest {
 
         try (UndoOnExitCommands atOurEnd = new UndoOnExitCommands(haproxy.runtime(), ClockAndSleeper.SYSTEM)) {
             for (String name : List.of("one", "two", "one", "two")) {
-                List<Command> commands = List.of(new Command.HealthUp(new ServerRef(POOL, name)));
+                List<RuntimeApiCommand> commands = List.of(new RuntimeApiCommand.HealthUp(new ServerRef(POOL, name)));
                 await().atMost(Duration.ofMinutes(1))
                         .ignoreExceptions()
                         .until(() -> atOurEnd.leave(commands, haproxy.read()).isEmpty());
@@ -333,7 +333,7 @@ class OwnChangesHaproxyTest {
         String limits = "level admin maxconn " + ofThisSocket + "\n  stats maxconn " + ofAllSockets;
         Files.writeString(haproxy.file(), Files.readString(haproxy.file()).replace("level admin", limits));
         haproxy.restart();
-        List<Command> commands = List.of(new Command.HealthUp(new ServerRef(POOL, "one")));
+        List<RuntimeApiCommand> commands = List.of(new RuntimeApiCommand.HealthUp(new ServerRef(POOL, "one")));
 
         try (UndoOnExitCommands atOurEnd = new UndoOnExitCommands(haproxy.runtime(), ClockAndSleeper.SYSTEM)) {
             await().atMost(Duration.ofMinutes(1))

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.AddServer;
-import org.bolabaden.outrider.apply.haproxy.socket.Command.SetWeight;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.AddServer;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.SetWeight;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerOptions;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.config.registry.values.Weight;
@@ -15,8 +15,8 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.Test;
 
 class RejectedCommandsTest {
-    private static final Command WEIGHT = new SetWeight(new ServerRef("site", "a:1"), new Weight(7));
-    private static final Command ADD = new AddServer(
+    private static final RuntimeApiCommand WEIGHT = new SetWeight(new ServerRef("site", "a:1"), new Weight(7));
+    private static final RuntimeApiCommand ADD = new AddServer(
             new ServerRef("site", "a:1"),
             InetAddress.ofLiteral("10.0.0.1"),
             1,

@@ -22,8 +22,8 @@ import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMatcher;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.apply.haproxy.socket.TrafficTotals;
@@ -60,9 +60,9 @@ class ServerDiffPropertyTest {
                 Set.of());
 
         // A static algorithm refuses a new server's weight once; the model starts where that is known.
-        List<Command> first = difference(plan, model.state(), quirks);
+        List<RuntimeApiCommand> first = difference(plan, model.state(), quirks);
         first.stream()
-                .filter(command -> !(fixed && command instanceof Command.SetWeight))
+                .filter(command -> !(fixed && command instanceof RuntimeApiCommand.SetWeight))
                 .forEach(model::apply);
         difference(plan, model.state(), quirks).forEach(model::apply);
 
@@ -85,10 +85,10 @@ class ServerDiffPropertyTest {
 
         difference(plan, model.state(), quirks).forEach(model::apply);
 
-        List<Command> left = difference(plan, model.state(), quirks);
+        List<RuntimeApiCommand> left = difference(plan, model.state(), quirks);
         assertThat(left)
-                .allMatch(command ->
-                        command instanceof Command.SetWeight set && set.weight().value() == 0);
+                .allMatch(command -> command instanceof RuntimeApiCommand.SetWeight set
+                        && set.weight().value() == 0);
         left.forEach(model::apply);
         assertThat(difference(plan, model.state(), quirks)).isEmpty();
     }
@@ -97,7 +97,7 @@ class ServerDiffPropertyTest {
     void thePoolIsNeverEmptyInBetween(@ForAll("wishes") List<Wish> wishes, @ForAll("found") List<Found> found) {
         Plan plan = plan(wishes);
         HaproxyModel model = new HaproxyModel(actual(found), Set.of());
-        List<Command> commands = difference(
+        List<RuntimeApiCommand> commands = difference(
                 plan,
                 model.state(),
                 new ServerChangeConstraints(
@@ -174,7 +174,7 @@ class ServerDiffPropertyTest {
                 .ofSize(SERVERS);
     }
 
-    private static List<Command> difference(Plan plan, ActualState actual, ServerChangeConstraints quirks) {
+    private static List<RuntimeApiCommand> difference(Plan plan, ActualState actual, ServerChangeConstraints quirks) {
         List<Service> services = plan.services().values().stream()
                 .map(service -> service.service())
                 .toList();

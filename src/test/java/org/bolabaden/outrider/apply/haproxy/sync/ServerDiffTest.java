@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
@@ -97,7 +97,7 @@ class ServerDiffTest {
     private List<String> lines(DesiredState.Pool... pools) {
         ActualState state = new ActualState(new WorkerInfo(1, "3.2", 1), actual, Map.of(), Map.of());
         return ServerDiff.difference(new DesiredState(List.of(pools)), state, quirks).stream()
-                .map(Command::line)
+                .map(RuntimeApiCommand::line)
                 .toList();
     }
 
@@ -167,7 +167,7 @@ class ServerDiffTest {
     @Test
     void aWeightIsOursToChangeUntilAnOperatorOrAnAgentGivesAnother() {
         OutriderOverrideTracker touched = new OutriderOverrideTracker(false);
-        touched.accepted(new Command.SetWeight(BY_HAND, new Weight(1)));
+        touched.accepted(new RuntimeApiCommand.SetWeight(BY_HAND, new Weight(1)));
         quirks = new ServerChangeConstraints(
                 Set.of(), ref -> true, server -> false, touched, ref -> false, ref -> false, Set.of());
         DesiredState.Pool pool =

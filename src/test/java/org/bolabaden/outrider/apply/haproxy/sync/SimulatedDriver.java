@@ -30,7 +30,7 @@ import org.bolabaden.outrider.support.process.ProcessRunner;
 /** All that talks to one HAProxy, the product's own, in a time and over sockets that are simulated. */
 public final class SimulatedDriver {
     private final RuntimeSocket socket;
-    private final HaproxyPlanApplier applier;
+    private final HaproxyReconcileLoop applier;
     private final NonPrimarySessionCloser cutter;
     private final HaproxyReload reload;
 
@@ -60,7 +60,7 @@ public final class SimulatedDriver {
     /** A driver; nothing is done before it is asked to. */
     public SimulatedDriver(
             Surroundings around,
-            HaproxyPlanApplier.FirstMeeting meeting,
+            HaproxyReconcileLoop.FirstMeeting meeting,
             ProcessRunner commands,
             boolean proves,
             Consumer<ReloadStrategy.Outcome> reloaded) {
@@ -85,7 +85,7 @@ public final class SimulatedDriver {
                 (service, kind, at, detail) -> {},
                 around.clock(),
                 ticks);
-        applier = new HaproxyPlanApplier(
+        applier = new HaproxyReconcileLoop(
                 socket,
                 new HaproxyConfigLocator(Optional.of(around.configuration()), List.of(around.configuration())),
                 ServerOverridesBeforeRestart.NONE,
@@ -105,7 +105,7 @@ public final class SimulatedDriver {
     }
 
     /** What plans are submitted to. */
-    public HaproxyPlanApplier applier() {
+    public HaproxyReconcileLoop applier() {
         return applier;
     }
 
@@ -148,7 +148,7 @@ public final class SimulatedDriver {
     }
 
     /** Which plan is proven on which worker; empty: none. */
-    public Optional<WorkerSyncConfirmation> proven() {
+    public Optional<AppliedDesiredStateVersion> proven() {
         return applier.proven();
     }
 

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
-import org.bolabaden.outrider.apply.haproxy.socket.Command;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.junit.jupiter.api.AfterEach;
@@ -88,11 +88,11 @@ class WholePoolWeightsTest {
         LeftoverServerOverrideDetector returning = new LeftoverServerOverrideDetector(changes);
         ServerRef first = new ServerRef("pool", "one");
 
-        returning.unanswered(List.of(new Command.SetWeight(first, new Weight(36))));
+        returning.unanswered(List.of(new RuntimeApiCommand.SetWeight(first, new Weight(36))));
         returning.confirm(pool.haproxy.read());
         assertThat(changes.foreignWeights(pool.haproxy.read())).containsExactly(first);
 
-        returning.unanswered(List.of(new Command.SetWeight(first, new Weight(37))));
+        returning.unanswered(List.of(new RuntimeApiCommand.SetWeight(first, new Weight(37))));
         returning.confirm(pool.haproxy.read());
         assertThat(changes.foreignWeights(pool.haproxy.read())).isEmpty();
     }

@@ -151,7 +151,8 @@ class BackendResponseCounterTest {
     }
 
     private ResponseCounts read() throws IOException {
-        CounterReader reader = new CounterReader(new RuntimeSocket(haproxy.socket(), Duration.ofSeconds(30)));
+        ServerCountersReader reader =
+                new ServerCountersReader(new RuntimeSocket(haproxy.socket(), Duration.ofSeconds(30)));
         Map<String, ServerCounters> now = reader.read(BOUND.keySet());
         responses.read(last, now, BOUND, reader.threadGroups(), Instant.now());
         last = now;

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy;
-import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 import org.bolabaden.outrider.plan.Plan;
@@ -50,7 +50,7 @@ class BalancingConfigReaderTest {
                         .frontend("in", "web")
                         .backend("web", line, "server one 127.0.0.1:1 weight 95", "server two 127.0.0.1:2 weight 5")
                         .start();
-                HaproxyPlanApplier applier =
+                HaproxyReconcileLoop applier =
                         DrivenHaproxy.applier(haproxy.runtime(), _ -> {}, ReconcileMetricsListener.NONE, _ -> 0)) {
             applier.submit(plan);
             applier.start();

@@ -162,7 +162,7 @@ class PassiveCheckSignalTest {
 
     @Test
     void aServerThatKeepsTriggeringChecksIsCheckedEverMoreRarely() {
-        ExtraHealthCheckRateLimiter suspicions = new ExtraHealthCheckRateLimiter();
+        TriggeredHealthCheckRateLimiter suspicions = new TriggeredHealthCheckRateLimiter();
         int asked = 0;
         for (long now = 0;
                 now < Duration.ofMinutes(1).toNanos();
@@ -174,7 +174,7 @@ class PassiveCheckSignalTest {
 
     @Test
     void aServerThatWentOutOfRotationIsAskedAtOnceAtItsNextFault() {
-        ExtraHealthCheckRateLimiter suspicions = new ExtraHealthCheckRateLimiter();
+        TriggeredHealthCheckRateLimiter suspicions = new TriggeredHealthCheckRateLimiter();
         ServerCounters failing = new ServerCounters(
                 2, 11, 1_100, 5_500, 4, 4, 1, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE);
         ServerCounters out = new ServerCounters(
@@ -189,7 +189,7 @@ class PassiveCheckSignalTest {
 
     @Test
     void halfAMinuteWithoutATriggerClearsTheRecord() {
-        ExtraHealthCheckRateLimiter suspicions = new ExtraHealthCheckRateLimiter();
+        TriggeredHealthCheckRateLimiter suspicions = new TriggeredHealthCheckRateLimiter();
         assertThat(suspicions.admits(BACKEND, 0)).isTrue();
         assertThat(suspicions.admits(BACKEND, 1)).isFalse();
         long later = Duration.ofSeconds(31).toNanos();

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.sync.CombinedStateAndStatsPoll;
 import org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy;
-import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
@@ -137,7 +137,8 @@ class PassiveChecksTest {
                 .backend("quiet", quiet)
                 .backend(WEB, "server echo 127.0.0.1:" + echo.port())
                 .start());
-        CounterReader reader = new CounterReader(new RuntimeSocket(haproxy.socket(), Duration.ofSeconds(30)));
+        ServerCountersReader reader =
+                new ServerCountersReader(new RuntimeSocket(haproxy.socket(), Duration.ofSeconds(30)));
         Set<String> servers = counters().keySet();
         ServerCounters first = reader.read(servers).get("quiet/s0");
 
@@ -170,7 +171,7 @@ class PassiveChecksTest {
                 .frontend("in", WEB)
                 .backend(WEB, "retries 0", "server 127.0.0.1:" + port + " 127.0.0.1:" + port)
                 .start());
-        HaproxyPlanApplier applier = opened(
+        HaproxyReconcileLoop applier = opened(
                 DrivenHaproxy.applier(haproxy.runtime(), event -> {}, ReconcileMetricsListener.NONE, found -> 0));
         PassiveChecks watch = opened(new PassiveChecks(haproxy.runtime(), applier, suspected::put, event -> {}));
         applier.submit(Plans.service(WEB).ready("127.0.0.1", port).plan(1));

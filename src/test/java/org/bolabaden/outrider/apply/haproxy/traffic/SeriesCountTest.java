@@ -28,9 +28,9 @@ import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
 import org.bolabaden.outrider.health.verdicts.ReducedCheckFrequencyPolicy;
+import org.bolabaden.outrider.plan.BackendStateMetrics;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.PlanMetrics;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.report.traffic.RequestMetrics;
 import org.bolabaden.outrider.report.traffic.ServiceTrafficTotals;
@@ -87,7 +87,8 @@ class SeriesCountTest {
         HaproxyStats read = statistics(plan);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrometheusTextWriter exposition = new PrometheusTextWriter(out);
-        new PlanMetrics(() -> plan, board::snapshot, () -> BackendsReceivingTraffic.SILENT, InstantSource.system())
+        new BackendStateMetrics(
+                        () -> plan, board::snapshot, () -> BackendsReceivingTraffic.SILENT, InstantSource.system())
                 .write(exposition);
         new TrafficMetrics(() -> Optional.of(read), () -> plan, () -> 0).write(exposition);
         Optional<HaproxyRequestCounter.OfService> inHaproxy =

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.TrafficTotals;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy;
-import org.bolabaden.outrider.apply.haproxy.sync.HaproxyPlanApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyStats;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -53,7 +53,7 @@ class TrafficMetricsTest {
     private final List<AutoCloseable> open = new ArrayList<>();
     private final AtomicReference<Plan> plan = new AtomicReference<>(Plan.EMPTY);
     private HaproxyProcess haproxy;
-    private HaproxyPlanApplier applier;
+    private HaproxyReconcileLoop applier;
     private HaproxyRequestCounter requests;
     private final Map<ServiceName, RequestCounts> totals = new HashMap<>();
 

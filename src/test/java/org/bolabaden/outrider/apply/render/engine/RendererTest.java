@@ -14,12 +14,12 @@ import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.Ipv6Model;
-import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
+import org.bolabaden.outrider.apply.render.model.MaintenancePagesModel;
 import org.bolabaden.outrider.apply.render.model.PreservedConfigModel;
+import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.apply.render.model.TraefikModel;
-import org.bolabaden.outrider.apply.render.model.TraefikRouterPlan;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,12 +50,24 @@ class RendererTest {
                     "",
                     ""),
             new TraefikModel(
-                    "", "", "", false, true, "", true, 1, true, false, TraefikRouterPlan.OFFERED_MIDDLEWARES, "", ""),
+                    "",
+                    "",
+                    "",
+                    false,
+                    true,
+                    "",
+                    true,
+                    1,
+                    true,
+                    false,
+                    RouterCoexistenceRules.OFFERED_MIDDLEWARES,
+                    "",
+                    ""),
             List.of(),
             List.of(),
             List.of(),
             HopModel.NONE,
-            MaintenanceModel.NONE);
+            MaintenancePagesModel.NONE);
 
     @TempDir
     Path directory;

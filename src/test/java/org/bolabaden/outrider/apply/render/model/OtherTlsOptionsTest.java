@@ -48,7 +48,7 @@ class OtherTlsOptionsTest {
             NodeSettings.Traefik.DEFAULT.api(),
             List.of());
 
-    private static TraefikRouterPlan traefik(String release, String inherited) {
+    private static RouterCoexistenceRules traefik(String release, String inherited) {
         EntryPointTls secure = new EntryPointTls(
                 "websecure",
                 inherited,
@@ -58,7 +58,7 @@ class OtherTlsOptionsTest {
                 Map.of("panel.example.org", "staff@file"),
                 List.of(),
                 List.of("open.example.org"));
-        return new TraefikRouterPlan(
+        return new RouterCoexistenceRules(
                 TraefikVersion.parse(release),
                 true,
                 true,

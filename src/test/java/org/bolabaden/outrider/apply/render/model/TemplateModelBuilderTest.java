@@ -110,7 +110,7 @@ class TemplateModelBuilderTest {
                     1,
                     new TreeMap<>(
                             Map.of(app.service().name(), app, same.service().name(), same)));
-            return TemplateModelBuilder.of(settings(NODE), "abc", plan, TraefikRouterPlanProvider.EMPTY, known)
+            return TemplateModelBuilder.of(settings(NODE), "abc", plan, RouterCoexistenceRulesProvider.EMPTY, known)
                     .apply(template);
         };
         TemplateModel before = model.apply(Admin.READY, kept);

@@ -61,14 +61,14 @@ public final class TestModels {
                         1,
                         true,
                         false,
-                        TraefikRouterPlan.OFFERED_MIDDLEWARES,
+                        RouterCoexistenceRules.OFFERED_MIDDLEWARES,
                         "",
                         ""),
                 http,
                 tcp,
                 List.of(),
                 HopModel.NONE,
-                MaintenanceModel.NONE);
+                MaintenancePagesModel.NONE);
     }
 
     private static ServiceModel service(String name, ServerModel server) {

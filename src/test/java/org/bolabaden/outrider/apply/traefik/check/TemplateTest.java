@@ -14,7 +14,7 @@ import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
 import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.CachePolicy;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -183,11 +183,12 @@ class TemplateTest {
 
     @Test
     void aCheckOfAnotherPlaceIsLeftToOurOwnCheck() {
-        Check.Common common = new Check.Common(ServiceBuilder.schedule(), Optional.empty(), Optional.of(8081));
-        Check check = new Check.Http(
+        HealthCheckDefinition.Common common =
+                new HealthCheckDefinition.Common(ServiceBuilder.schedule(), Optional.empty(), Optional.of(8081));
+        HealthCheckDefinition check = new HealthCheckDefinition.Http(
                 common,
-                new Check.Http.Request("GET", "/", Optional.empty(), Map.of()),
-                Check.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.empty()),
+                new HealthCheckDefinition.Http.Request("GET", "/", Optional.empty(), Map.of()),
+                HealthCheckDefinition.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.empty()),
                 Optional.empty(),
                 HttpVersion.HTTP_1_1);
 
@@ -197,10 +198,10 @@ class TemplateTest {
     }
 
     private static boolean checked(String status) {
-        Check check = new Check.Http(
-                new Check.Common(ServiceBuilder.schedule()),
-                new Check.Http.Request("GET", "/", Optional.empty(), Map.of()),
-                Check.Http.Expectation.of(HttpStatusRanges.parse(status), Optional.empty()),
+        HealthCheckDefinition check = new HealthCheckDefinition.Http(
+                new HealthCheckDefinition.Common(ServiceBuilder.schedule()),
+                new HealthCheckDefinition.Http.Request("GET", "/", Optional.empty(), Map.of()),
+                HealthCheckDefinition.Http.Expectation.of(HttpStatusRanges.parse(status), Optional.empty()),
                 Optional.empty(),
                 HttpVersion.HTTP_1_1);
         Table http = read(node1().with(app().check(check).peer(80)).up(backend -> false));

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.distribution.replication.ListedFleet.Planted;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.ObservedFleetMembership;
+import org.bolabaden.outrider.config.registry.KnownNodeAddressesAndLiveness;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
@@ -26,7 +26,7 @@ import org.bolabaden.outrider.config.registry.running.SuspiciousRegistryChange;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.peers.Membership;
+import org.bolabaden.outrider.fleet.peers.FleetMembershipManager;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.PeerAdmission;
 import org.bolabaden.outrider.fleet.peers.PeerRequestSender;
@@ -57,7 +57,7 @@ final class ListedNode implements ReplicationPeers {
     private final Path state;
     private boolean running;
     private Peers peers;
-    private Membership membership;
+    private FleetMembershipManager membership;
     private RegistryReloader registry;
     private RegistryReplicationStage editions;
 
@@ -77,10 +77,10 @@ final class ListedNode implements ReplicationPeers {
         try {
             NodeSettings settings = files.settings();
             peers = Peers.NONE;
-            membership = new Membership(
+            membership = new FleetMembershipManager(
                     settings,
                     state,
-                    new Membership.Inputs(() -> peers, () -> Set.of(address), Runnable::run, () -> {}),
+                    new FleetMembershipManager.Inputs(() -> peers, () -> Set.of(address), Runnable::run, () -> {}),
                     events::add,
                     fleet::now);
             LocalRegistryReplica replica = new LocalRegistryReplica(files, state);
@@ -200,8 +200,8 @@ final class ListedNode implements ReplicationPeers {
     }
 
     @Override
-    public ObservedFleetMembership known() {
-        return earlier ? ObservedFleetMembership.NONE : membership.known();
+    public KnownNodeAddressesAndLiveness known() {
+        return earlier ? KnownNodeAddressesAndLiveness.NONE : membership.known();
     }
 
     @Override
@@ -220,8 +220,9 @@ final class ListedNode implements ReplicationPeers {
 
     private String offered() throws IOException {
         RegistryVersionBundle own = RegistryVersionCodec.read(editions.textForPeer());
-        VersionAncestry lineage =
-                earlier ? new VersionAncestry(own.lineage().ancestors(), Optional.empty(), false) : own.lineage();
+        RegistryVersionAncestry lineage = earlier
+                ? new RegistryVersionAncestry(own.lineage().ancestors(), Optional.empty(), false)
+                : own.lineage();
         return RegistryVersionCodec.write(
                 new RegistryVersionBundle(own.edition(), lineage, own.source(), own.contents(), own.readers()));
     }
@@ -256,7 +257,7 @@ final class ListedNode implements ReplicationPeers {
         return editions.fault();
     }
 
-    Membership membership() {
+    FleetMembershipManager membership() {
         return membership;
     }
 

@@ -37,7 +37,7 @@ class LocalRegistryReplicaTest {
         contents.put("services.yaml", first.getBytes(StandardCharsets.UTF_8));
         contents.put(name, content.getBytes(StandardCharsets.UTF_8));
         return RegistryVersionCodec.write(new RegistryVersionBundle(
-                new RegistryVersion(9, 1, "abc"), VersionAncestry.NONE, "services.yaml", contents, Map.of()));
+                new RegistryVersion(9, 1, "abc"), RegistryVersionAncestry.NONE, "services.yaml", contents, Map.of()));
     }
 
     private void assertRefused(String text, String words) throws IOException {

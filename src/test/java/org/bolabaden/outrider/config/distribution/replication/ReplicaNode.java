@@ -74,7 +74,7 @@ final class ReplicaNode {
         }
     }
 
-    Optional<RegistryReplaceResult> pull(ReplicaNode from) throws IOException {
+    Optional<PeerRegistryOverwriteResult> pull(ReplicaNode from) throws IOException {
         replica.finish(settings());
         accept(from.replica.text());
         return replica.finish(settings());

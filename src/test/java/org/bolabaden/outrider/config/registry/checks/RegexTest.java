@@ -67,7 +67,7 @@ class RegexTest {
                 "(?i)[\\x80-\\x{ffff}]"
             })
     void anExpressionThatWouldFillTheMemoryIsRefused(String text) {
-        assertThatThrownBy(() -> new Regex(text)).isInstanceOf(ValueLimitException.class);
+        assertThatThrownBy(() -> new Regex(text)).isInstanceOf(ConfigValueOverLimitException.class);
     }
 
     @ParameterizedTest

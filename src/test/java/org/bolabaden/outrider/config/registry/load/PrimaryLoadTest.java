@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.checks.Check.Redis;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition.Redis;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;

@@ -15,10 +15,10 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.CachePolicy;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
-import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.checks.Check.Http;
 import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
 import org.bolabaden.outrider.config.registry.checks.ExpectedHeaderValue;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition.Http;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.Regex;
 import org.bolabaden.outrider.config.registry.checks.TcpExpectation;
@@ -145,11 +145,13 @@ class RegistryLoadTest {
                         "  c: {port: 2, check: {type: http}, backends: [{host: node1, port: 80}]}");
 
         Http http = (Http) files.service("a.example.org").backends().getFirst().check();
-        assertThat(http.schedule()).isEqualTo(new Check.Schedule(Duration.ofSeconds(9), Duration.ofMillis(300)));
+        assertThat(http.schedule())
+                .isEqualTo(new HealthCheckDefinition.Schedule(Duration.ofSeconds(9), Duration.ofMillis(300)));
         assertThat(http.request().path()).isEqualTo("/all");
         assertThat(http.expect().status()).hasToString("200");
         assertThat(http.expect().body()).contains("ok");
-        assertThat(files.service("b").backends().getFirst().check()).isEqualTo(new Check.Tcp(http.schedule()));
+        assertThat(files.service("b").backends().getFirst().check())
+                .isEqualTo(new HealthCheckDefinition.Tcp(http.schedule()));
         assertThat(files.service("c").backends().getFirst().check()).isInstanceOfSatisfying(Http.class, c -> {
             assertThat(c.request().path()).isEqualTo("/all");
             assertThat(c.expect().status()).isEqualTo(HttpStatusRanges.DEFAULT);
@@ -192,7 +194,7 @@ class RegistryLoadTest {
                 "    backends: [{host: node1, port: 80}]");
 
         Backend backend = files.service("a").backends().getFirst();
-        assertThat(backend.check()).isInstanceOfSatisfying(Check.Tcp.class, tcp -> {
+        assertThat(backend.check()).isInstanceOfSatisfying(HealthCheckDefinition.Tcp.class, tcp -> {
             assertThat(tcp.common().of(backend.address())).hasToString("10.8.0.9:7000");
             assertThat(tcp.send()).contains(new EscapedBytes("PING\r\n"));
             assertThat(tcp.expect()).contains(new TcpExpectation.Containing(new EscapedBytes("+PONG")));
@@ -212,11 +214,13 @@ class RegistryLoadTest {
 
         assertThat(check("a"))
                 .isInstanceOfSatisfying(
-                        Check.Exec.class, exec -> assertThat(exec.command()).containsExactly("check_x", "-v"));
+                        HealthCheckDefinition.Exec.class,
+                        exec -> assertThat(exec.command()).containsExactly("check_x", "-v"));
         assertThat(check("b"))
                 .isInstanceOfSatisfying(
-                        Check.Exec.class, exec -> assertThat(exec.command()).containsExactly("check_y"));
-        assertThat(check("c")).isInstanceOf(Check.Tcp.class);
+                        HealthCheckDefinition.Exec.class,
+                        exec -> assertThat(exec.command()).containsExactly("check_y"));
+        assertThat(check("c")).isInstanceOf(HealthCheckDefinition.Tcp.class);
     }
 
     @Test
@@ -232,22 +236,23 @@ class RegistryLoadTest {
                 "    backends: [{host: node1, port: 80}]",
                 "  c.example.org: {check: {type: http}, backends: [{host: node1, port: 80}]}");
 
-        assertThat(check("a.example.org")).isInstanceOfSatisfying(Check.Several.class, any -> {
-            assertThat(any.mode()).isEqualTo(Check.Several.Mode.ANY);
+        assertThat(check("a.example.org")).isInstanceOfSatisfying(HealthCheckDefinition.Several.class, any -> {
+            assertThat(any.mode()).isEqualTo(HealthCheckDefinition.Several.Mode.ANY);
             assertThat(any.parts())
                     .hasSize(2)
-                    .allSatisfy(
-                            part -> assertThat(((Check.Http) part).request()).hasToString("GET /up"));
+                    .allSatisfy(part -> assertThat(((HealthCheckDefinition.Http) part).request())
+                            .hasToString("GET /up"));
             assertThat(any.parts().getLast().common().port()).contains(81);
         });
-        assertThat(check("b.example.org")).isInstanceOfSatisfying(Check.Several.class, all -> {
-            assertThat(all.mode()).isEqualTo(Check.Several.Mode.ALL);
+        assertThat(check("b.example.org")).isInstanceOfSatisfying(HealthCheckDefinition.Several.class, all -> {
+            assertThat(all.mode()).isEqualTo(HealthCheckDefinition.Several.Mode.ALL);
             assertThat(all.schedule().timeout()).as("the longest").hasSeconds(3);
-            assertThat(((Check.Http) all.parts().getFirst()).request()).hasToString("GET /a");
-            assertThat(all.parts().getLast()).isInstanceOf(Check.Tcp.class);
+            assertThat(((HealthCheckDefinition.Http) all.parts().getFirst()).request())
+                    .hasToString("GET /a");
+            assertThat(all.parts().getLast()).isInstanceOf(HealthCheckDefinition.Tcp.class);
             assertThat(all.parts().getLast().schedule().timeout()).hasSeconds(2);
         });
-        assertThat(check("c.example.org")).as("a kind of its own").isInstanceOf(Check.Http.class);
+        assertThat(check("c.example.org")).as("a kind of its own").isInstanceOf(HealthCheckDefinition.Http.class);
     }
 
     @Test
@@ -264,17 +269,19 @@ class RegistryLoadTest {
 
         assertThat(check("a"))
                 .isInstanceOfSatisfying(
-                        Check.Grpc.class, grpc -> assertThat(grpc.service()).isEqualTo("shop.v1.Cart"));
+                        HealthCheckDefinition.Grpc.class,
+                        grpc -> assertThat(grpc.service()).isEqualTo("shop.v1.Cart"));
         assertThat(check("b"))
                 .isInstanceOfSatisfying(
-                        Check.Grpc.class, grpc -> assertThat(grpc.service()).isEmpty());
-        assertThat(check("c.example.org")).isInstanceOfSatisfying(Check.Grpc.class, grpc -> {
+                        HealthCheckDefinition.Grpc.class,
+                        grpc -> assertThat(grpc.service()).isEmpty());
+        assertThat(check("c.example.org")).isInstanceOfSatisfying(HealthCheckDefinition.Grpc.class, grpc -> {
             assertThat(grpc.service()).isEmpty();
             assertThat(grpc.tls()).contains(HealthCheckTlsSettings.ON);
         });
     }
 
-    private Check check(String service) throws ConfigurationException {
+    private HealthCheckDefinition check(String service) throws ConfigurationException {
         return files.service(service).backends().getFirst().check();
     }
 
@@ -288,8 +295,9 @@ class RegistryLoadTest {
                 "  a: {backends: [{host: node1, port: 80}]}",
                 "  b: {check: {type: http}, backends: [{host: node1, port: 80}]}");
 
-        Check.Schedule schedule = new Check.Schedule(Duration.ofSeconds(2), Duration.ofSeconds(1));
-        assertThat(files.service("a").backends().getFirst().check()).isEqualTo(new Check.Tcp(schedule));
+        HealthCheckDefinition.Schedule schedule =
+                new HealthCheckDefinition.Schedule(Duration.ofSeconds(2), Duration.ofSeconds(1));
+        assertThat(files.service("a").backends().getFirst().check()).isEqualTo(new HealthCheckDefinition.Tcp(schedule));
         assertThat(((Http) files.service("b").backends().getFirst().check())
                         .request()
                         .path())

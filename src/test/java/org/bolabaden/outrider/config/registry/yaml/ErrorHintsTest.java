@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.checks.Check.Http;
 import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition.Http;
 import org.bolabaden.outrider.config.registry.checks.TcpExpectation;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
@@ -75,7 +75,7 @@ class ErrorHintsTest {
 
     @Test
     void overTcpTheSameIsAText() throws ConfigurationException {
-        Check.Tcp check = (Check.Tcp) new ConfigurationFiles(directory)
+        HealthCheckDefinition.Tcp check = (HealthCheckDefinition.Tcp) new ConfigurationFiles(directory)
                 .with(
                         "services.yaml",
                         "version: 1",

@@ -31,8 +31,7 @@ class AdvertisedRouteValidatorTest {
     void theNamesOfARouterAndOfItsTlsOptionsMustBePrintableAscii(String name) {
         assertThat(AdvertisedRouteValidator.canBe(label(name, WHOLE, 10))).isFalse();
         assertThat(AdvertisedRouteValidator.canBe(PAGES.with(
-                        EntryPointScheme.HTTPS,
-                        new AdvertisedRouter(10, 10, name, NonProxyProtocolHopConditions.NONE))))
+                        EntryPointScheme.HTTPS, new AdvertisedRouter(10, 10, name, XForwardedForHopRequirements.NONE))))
                 .isFalse();
     }
 

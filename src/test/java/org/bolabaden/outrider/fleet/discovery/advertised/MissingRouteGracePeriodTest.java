@@ -44,10 +44,10 @@ class MissingRouteGracePeriodTest {
         String rule = "Host(`a.org`)";
         AdvertisedRoute released = Offers.needing(
                 Offers.route("a.org", rule, "websecure-app", 80, at(0)),
-                NonProxyProtocolHopConditions.unjudged(List.of()));
+                XForwardedForHopRequirements.unjudged(List.of()));
         AdvertisedRoute judged = Offers.needing(
                 Offers.route("a.org", rule, "app", 80, at(1)),
-                NonProxyProtocolHopConditions.of(NonProxyProtocolHopConditions.Level.ADDRESS, "a plugin", false));
+                XForwardedForHopRequirements.of(XForwardedForHopRequirements.Level.ADDRESS, "a plugin", false));
 
         assertThat(MissingRouteGracePeriod.NONE
                         .after(

@@ -30,8 +30,8 @@ class NodeRouteAdvertisementJsonTest {
 
     @Test
     void needsAndFactsAreReadAsTheyWereWritten() {
-        NonProxyProtocolHopConditions needs = new NonProxyProtocolHopConditions(
-                NonProxyProtocolHopConditions.Level.FORWARDED,
+        XForwardedForHopRequirements needs = new XForwardedForHopRequirements(
+                XForwardedForHopRequirements.Level.FORWARDED,
                 List.of("10.8.0.0/24"),
                 List.of("ab12"),
                 true,
@@ -52,17 +52,16 @@ class NodeRouteAdvertisementJsonTest {
 
     @Test
     void aReleaseThatPassesEverythingOnByHeadersIsNotToldOfRoutesThatNeedTheAddress() {
-        NonProxyProtocolHopConditions plugin =
-                NonProxyProtocolHopConditions.of(NonProxyProtocolHopConditions.Level.ADDRESS, "a plugin", false);
+        XForwardedForHopRequirements plugin =
+                XForwardedForHopRequirements.of(XForwardedForHopRequirements.Level.ADDRESS, "a plugin", false);
         ObjectNode told = written(at(
                 "10.8.0.1",
                 route("open.example.org"),
                 Offers.needing(route("guarded.example.org"), plugin),
                 Offers.needing(
-                        route("repeated.example.org"), NonProxyProtocolHopConditions.repeating("ab12", "a plugin")),
+                        route("repeated.example.org"), XForwardedForHopRequirements.repeating("ab12", "a plugin")),
                 Offers.needing(
-                        route("excused.example.org"),
-                        plugin.after(NonProxyProtocolHopConditions.unjudged(List.of())))));
+                        route("excused.example.org"), plugin.after(XForwardedForHopRequirements.unjudged(List.of())))));
 
         assertThat(told.path("routes").findValuesAsText("host"))
                 .containsExactly("open.example.org", "excused.example.org");

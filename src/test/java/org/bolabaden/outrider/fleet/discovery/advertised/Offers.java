@@ -10,17 +10,17 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
-import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
 import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoute;
 import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.election.ElectionOutcome;
-import org.bolabaden.outrider.fleet.gone.FleetGoneServiceNotices;
+import org.bolabaden.outrider.fleet.gone.FleetMissingServiceNotices;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
@@ -60,7 +60,7 @@ public final class Offers {
                 false,
                 Map.of(
                         EntryPointScheme.HTTPS,
-                        new AdvertisedRouter(priority, priority, "", NonProxyProtocolHopConditions.NONE)),
+                        new AdvertisedRouter(priority, priority, "", XForwardedForHopRequirements.NONE)),
                 since,
                 Optional.empty());
     }
@@ -71,23 +71,23 @@ public final class Offers {
 
     /** Returns the route as one whose copies serve one at a time. */
     public static AdvertisedRoute inTurn(AdvertisedRoute route, Instant since) {
-        return route.with(ReplicaMode.ONE_AT_A_TIME).since(since);
+        return route.with(ReplicaTrafficPolicy.ONE_AT_A_TIME).since(since);
     }
 
     public static int priority(AdvertisedRoute route) {
         return route.variant(route.mainScheme()).orElseThrow().priority();
     }
 
-    public static NonProxyProtocolHopConditions needs(AdvertisedRoute route) {
+    public static XForwardedForHopRequirements needs(AdvertisedRoute route) {
         return route.variant(route.mainScheme()).orElseThrow().needs();
     }
 
     /** Returns the route with an allow list of these addresses. */
     public static AdvertisedRoute allowing(AdvertisedRoute route, String... addresses) {
-        return needing(route, NonProxyProtocolHopConditions.NONE.allowing(List.of(addresses)));
+        return needing(route, XForwardedForHopRequirements.NONE.allowing(List.of(addresses)));
     }
 
-    public static AdvertisedRoute needing(AdvertisedRoute route, NonProxyProtocolHopConditions needs) {
+    public static AdvertisedRoute needing(AdvertisedRoute route, XForwardedForHopRequirements needs) {
         return route.with(EntryPointScheme.HTTPS, new AdvertisedRouter(priority(route), priority(route), "", needs));
     }
 
@@ -178,12 +178,12 @@ public final class Offers {
             Instant now) {
         FleetRouteClaims claims = FleetRouteClaims.of(offers, containers);
         return HostNameOwners.of(
-                files, offers, claims, nodes, FleetGoneServiceNotices.EMPTY, ElectionOutcome.NONE, now);
+                files, offers, claims, nodes, FleetMissingServiceNotices.EMPTY, ElectionOutcome.NONE, now);
     }
 
     /** Returns the hop choices as node1 sees them. */
-    public static ForwardingMethodSelector choices(
+    public static HopProtocolSelector choices(
             NodeRouteAdvertisement own, NodeRouteAdvertisement other, HopProbeSnapshot known) {
-        return new ForwardingMethodSelector(HERE, Map.of(HERE, own, OTHER, other), NODES, known);
+        return new HopProtocolSelector(HERE, Map.of(HERE, own, OTHER, other), NODES, known);
     }
 }

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.advertised;
 
 import java.nio.file.Path;
-import org.bolabaden.outrider.fleet.discovery.HostNameOwnersFile;
+import org.bolabaden.outrider.fleet.discovery.DeadNodesAndPoolsStateFile;
 import org.bolabaden.outrider.released.StoredFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +25,6 @@ class StoredOffersTest {
         StoredFiles.assertReleasedAreWrittenBack(
                 "owners.json",
                 scratch,
-                (from, to) -> HostNameOwnersFile.read(from).write(to));
+                (from, to) -> DeadNodesAndPoolsStateFile.read(from).write(to));
     }
 }

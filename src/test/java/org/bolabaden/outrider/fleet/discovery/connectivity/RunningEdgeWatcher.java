@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeResult;
@@ -22,7 +22,8 @@ public final class RunningEdgeWatcher implements AutoCloseable {
         ProbeListener listener = new ProbeListener() {
             @Override
             public Duration onResult(Backend backend, ProbeResult result) {
-                if (backend.check() instanceof Check.Tcp tcp && tcp.send().isEmpty()) {
+                if (backend.check() instanceof HealthCheckDefinition.Tcp tcp
+                        && tcp.send().isEmpty()) {
                     connections.incrementAndGet();
                 }
                 return edges.onResult(backend, result);

@@ -86,14 +86,15 @@ class TraefikReachabilityMonitorTest {
         NodeName vps = new NodeName("vps");
         edge.open();
         AtomicInteger changes = new AtomicInteger();
-        BrokenLinkDetector watch = new BrokenLinkDetector(NodeLinkReport.WHOLE, edges, changes::incrementAndGet);
+        BrokenPeerLinkDetector watch =
+                new BrokenPeerLinkDetector(NodeLinkReport.WHOLE, edges, changes::incrementAndGet);
         // The second follower only quickens the attempts.
         Endpoint closed = new Endpoint("127.0.0.1", FreePorts.next());
         edges.connectTo((_, _) -> OFTEN, Set.of(closed));
 
         watch.follow(Map.of(
-                far, new BrokenLinkDetector.Other(closed, Optional.empty(), false),
-                vps, new BrokenLinkDetector.Other(edge.address, Optional.of(NodeLinkReport.WHOLE), false)));
+                far, new BrokenPeerLinkDetector.Other(closed, Optional.empty(), false),
+                vps, new BrokenPeerLinkDetector.Other(edge.address, Optional.of(NodeLinkReport.WHOLE), false)));
 
         await().until(() -> changes.get() == 2);
         assertThat(watch.links()).isEqualTo(new NodeLinkReport(Set.of(far), Map.of(far, vps)));

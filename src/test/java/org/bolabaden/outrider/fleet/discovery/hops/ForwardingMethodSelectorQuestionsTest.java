@@ -22,8 +22,8 @@ import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
-import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
-import org.bolabaden.outrider.fleet.discovery.connectivity.BrokenLinkDetector;
+import org.bolabaden.outrider.fleet.discovery.advertised.XForwardedForHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.connectivity.BrokenPeerLinkDetector;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HaproxyForwardingProber;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
@@ -151,7 +151,7 @@ class ForwardingMethodSelectorQuestionsTest {
         Map<EntryPointScheme, AdvertisedTraefikCapabilities.OfEntryPoint> entryPoints =
                 Map.of(EntryPointScheme.HTTP, entryPoint(NODES));
         AdvertisedRoute blog = route("blog.example.org")
-                .with(EntryPointScheme.HTTP, new AdvertisedRouter(9, 9, "", NonProxyProtocolHopConditions.NONE));
+                .with(EntryPointScheme.HTTP, new AdvertisedRouter(9, 9, "", XForwardedForHopRequirements.NONE));
         fleet.has(
                 2,
                 new AdvertisedTraefikCapabilities(
@@ -200,7 +200,10 @@ class ForwardingMethodSelectorQuestionsTest {
         assertThat(new HopProbeTargets(fleet.choices()).linked())
                 .isEqualTo(Map.of(
                         node(2),
-                                new BrokenLinkDetector.Other(new Endpoint("10.8.0.2", 443), Optional.of(partial), true),
-                        node(3), new BrokenLinkDetector.Other(new Endpoint("10.8.0.3", 443), Optional.empty(), false)));
+                                new BrokenPeerLinkDetector.Other(
+                                        new Endpoint("10.8.0.2", 443), Optional.of(partial), true),
+                        node(3),
+                                new BrokenPeerLinkDetector.Other(
+                                        new Endpoint("10.8.0.3", 443), Optional.empty(), false)));
     }
 }

@@ -102,8 +102,8 @@ public final class HopChoicesFleet {
         offers.computeIfPresent(node(node), (_, said) -> said.with(links));
     }
 
-    public ForwardingMethodSelector choices() {
-        return new ForwardingMethodSelector(
+    public HopProtocolSelector choices() {
+        return new HopProtocolSelector(
                 node(1),
                 offers,
                 new NodeAddresses(Map.of(node(2), address(2), node(3), address(3)), address(1)),

@@ -60,7 +60,7 @@ class NodeRenameOrReaddressTrackerTest {
         Configuration files = new Configuration(read.settings(), read.registry(read.settings()), now);
         moves = moves.after(files, said, hops, now);
         Map<NodeName, String> serving = new TreeMap<>();
-        ForwardingMethodSelector.of(files.settings(), files.registry(), moves.offers(), moves.hops())
+        HopProtocolSelector.of(files.settings(), files.registry(), moves.offers(), moves.hops())
                 .offers()
                 .forEach((node, word) -> word.routes()
                         .forEach(route -> serving.put(node, word.edge().getHost())));

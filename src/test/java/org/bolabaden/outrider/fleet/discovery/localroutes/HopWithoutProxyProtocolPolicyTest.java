@@ -9,8 +9,8 @@ import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
-import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.advertised.XForwardedForHopRequirements;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Test;
@@ -74,7 +74,7 @@ class HopWithoutProxyProtocolPolicyTest {
     }
 
     /** Of the route of the router {@code app}. */
-    private NonProxyProtocolHopConditions needs(String... routers) {
+    private XForwardedForHopRequirements needs(String... routers) {
         return judge(routers).offered().stream()
                 .filter(route -> route.router().equals("app@docker"))
                 .map(Offers::needs)
@@ -82,7 +82,7 @@ class HopWithoutProxyProtocolPolicyTest {
                 .orElseThrow();
     }
 
-    private NonProxyProtocolHopConditions behind(String middlewares) {
+    private XForwardedForHopRequirements behind(String middlewares) {
         return needs(router("app", HOST, "service: app, middlewares: [" + middlewares + "]"));
     }
 
@@ -97,9 +97,9 @@ class HopWithoutProxyProtocolPolicyTest {
             """)
     void aRouteThatAnEarlierReleaseForwardedByHeadersStaysSoUntilItHasANewRisk(String middleware, String savedCause) {
         secure = TRUSTING;
-        NonProxyProtocolHopConditions today = behind(middleware);
-        NonProxyProtocolHopConditions saved =
-                new NonProxyProtocolHopConditions(today.level(), List.of(), List.of(), false, savedCause, false, true);
+        XForwardedForHopRequirements today = behind(middleware);
+        XForwardedForHopRequirements saved =
+                new XForwardedForHopRequirements(today.level(), List.of(), List.of(), false, savedCause, false, true);
 
         assertThat(today.after(saved).excused()).isTrue();
         assertThat(today.after(today.after(saved)).excused()).isTrue();
@@ -108,7 +108,7 @@ class HopWithoutProxyProtocolPolicyTest {
 
     @Test
     void whatNeverLooksAtAnAddressNeedsNothing() {
-        assertThat(behind("basic, zip, limit")).isEqualTo(NonProxyProtocolHopConditions.NONE);
+        assertThat(behind("basic, zip, limit")).isEqualTo(XForwardedForHopRequirements.NONE);
     }
 
     @ParameterizedTest
@@ -128,7 +128,7 @@ class HopWithoutProxyProtocolPolicyTest {
                 "nodes, private | true  | not the same for all"
             })
     void whatMayJudgeByAddressNeedsTheVisitorsOwnAndIsNamed(String middlewares, boolean certain, String cause) {
-        NonProxyProtocolHopConditions needs = behind(middlewares);
+        XForwardedForHopRequirements needs = behind(middlewares);
 
         assertThat(needs.ownerOnly()).isTrue();
         assertThat(needs.certain()).isEqualTo(certain);
@@ -137,7 +137,7 @@ class HopWithoutProxyProtocolPolicyTest {
 
     @Test
     void oneListThatLetsTheNodesInIsAppliedByTheFirstNodeWhereverItStands() {
-        NonProxyProtocolHopConditions repeated = NonProxyProtocolHopConditions.NONE.allowing(List.of("10.8.0.0/24"));
+        XForwardedForHopRequirements repeated = XForwardedForHopRequirements.NONE.allowing(List.of("10.8.0.0/24"));
 
         assertThat(behind("nodes")).isEqualTo(repeated);
         assertThat(needs(router("app", HOST, "service: listed"))).isEqualTo(repeated);
@@ -170,7 +170,7 @@ class HopWithoutProxyProtocolPolicyTest {
     void aLoginThatIsToldTheVisitorsAddressNeedsOnlyTheHeader() {
         secure = TRUSTING;
 
-        assertThat(behind("told").level()).isEqualTo(NonProxyProtocolHopConditions.Level.FORWARDED);
+        assertThat(behind("told").level()).isEqualTo(XForwardedForHopRequirements.Level.FORWARDED);
         assertThat(behind("sso").ownerOnly()).isTrue();
     }
 
@@ -187,7 +187,7 @@ class HopWithoutProxyProtocolPolicyTest {
     void whatTheUserDeclaresHarmlessNeedsNothing(String name) {
         harmless = List.of(name);
 
-        assertThat(behind("chained")).isEqualTo(NonProxyProtocolHopConditions.NONE);
+        assertThat(behind("chained")).isEqualTo(XForwardedForHopRequirements.NONE);
         assertThat(behind("chained, bans").ownerOnly()).isTrue();
     }
 
@@ -214,7 +214,7 @@ class HopWithoutProxyProtocolPolicyTest {
                         router("app", HOST, "service: app"),
                         router("other", "Host(`b.example.org`) && Path(`/x`)", "service: app, middlewares: [bans]"),
                         router("rest", "HostRegexp(`.+`)", "service: app, priority: 1, middlewares: [bans]")))
-                .isEqualTo(NonProxyProtocolHopConditions.NONE);
+                .isEqualTo(XForwardedForHopRequirements.NONE);
     }
 
     /** {@code /open/../admin} is below {@code /open} for one release of Traefik, and not for the next. */
@@ -226,7 +226,7 @@ class HopWithoutProxyProtocolPolicyTest {
                         .ownerOnly())
                 .isTrue();
         assertThat(needs(open, router("rest", HOST, "service: app, middlewares: [sso]")))
-                .isEqualTo(NonProxyProtocolHopConditions.NONE);
+                .isEqualTo(XForwardedForHopRequirements.NONE);
     }
 
     @Test
@@ -256,13 +256,13 @@ class HopWithoutProxyProtocolPolicyTest {
                         .variant(EntryPointScheme.HTTP)
                         .orElseThrow()
                         .needs())
-                .isEqualTo(NonProxyProtocolHopConditions.NONE);
+                .isEqualTo(XForwardedForHopRequirements.NONE);
     }
 
     @Test
     void theExcuseOfAnUpgradeCoversOneSuspicionAndNoCertainty() {
-        NonProxyProtocolHopConditions released = NonProxyProtocolHopConditions.unjudged(List.of());
-        NonProxyProtocolHopConditions excused = behind("sso").after(released);
+        XForwardedForHopRequirements released = XForwardedForHopRequirements.unjudged(List.of());
+        XForwardedForHopRequirements excused = behind("sso").after(released);
 
         assertThat(excused.ownerOnly()).isFalse();
         assertThat(behind("sso").after(excused).ownerOnly()).isFalse();

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
@@ -42,7 +42,8 @@ class ReplicaModeLabelsTest {
                 List.of(),
                 DiscoveryRules.ALL.schedule(),
                 Map.of(),
-                Stream.of(ownRouters).collect(Collectors.toMap(router -> router, _ -> ReplicaMode.THIS_NODE_ONLY)));
+                Stream.of(ownRouters)
+                        .collect(Collectors.toMap(router -> router, _ -> ReplicaTrafficPolicy.THIS_NODE_ONLY)));
         return new RouterAdvertisingRules(Offers.HERE, rules, Offers.NODES)
                 .judge(
                         traefik,
@@ -57,7 +58,7 @@ class ReplicaModeLabelsTest {
 
         assertThat(offered)
                 .hasSize(3)
-                .allMatch(route -> (route.copies() == ReplicaMode.ONE_AT_A_TIME)
+                .allMatch(route -> (route.copies() == ReplicaTrafficPolicy.ONE_AT_A_TIME)
                         == route.host().text().equals("a.example.org"));
         for (AdvertisedRoute route : offered) {
             ObjectNode json = JsonNodeFactory.instance.objectNode();

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.ElectedActiveReplica;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.election.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
@@ -25,10 +25,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ActiveStandbySniRelayRoutingTest {
-    private static final SniClaim TWIN = new SniClaim(
+    private static final AdvertisedSniRoute TWIN = new AdvertisedSniRoute(
             STORE,
-            SniClaim.Kind.TCP,
-            SniClaim.Standing.SERVING,
+            AdvertisedSniRoute.Kind.TCP,
+            AdvertisedSniRoute.Standing.SERVING,
             "store@docker",
             "",
             10,
@@ -36,10 +36,10 @@ class ActiveStandbySniRelayRoutingTest {
             false,
             Instant.EPOCH,
             List.of(),
-            ReplicaMode.ONE_AT_A_TIME);
+            ReplicaTrafficPolicy.ONE_AT_A_TIME);
     private static final ActiveStandbySniRelayPlanner RELAYS = relays(turnAt(FIRST), true);
 
-    private static ElectionOutcome held(PortOrHostName place, ReplicaMode copies, NodeName inTurn) {
+    private static ElectionOutcome held(PortOrHostName place, ReplicaTrafficPolicy copies, NodeName inTurn) {
         return new ElectionOutcome(Map.of(
                 place,
                 new ElectionOutcome.Holding(
@@ -47,7 +47,7 @@ class ActiveStandbySniRelayRoutingTest {
     }
 
     private static ElectionOutcome turnAt(NodeName node) {
-        return held(PortOrHostName.passed(HOST, STORE.port()), ReplicaMode.ONE_AT_A_TIME, node);
+        return held(PortOrHostName.passed(HOST, STORE.port()), ReplicaTrafficPolicy.ONE_AT_A_TIME, node);
     }
 
     private static ActiveStandbySniRelayPlanner relays(ElectionOutcome holdings, boolean reached) {
@@ -114,10 +114,13 @@ class ActiveStandbySniRelayRoutingTest {
     @Test
     void poolsSingleCopiesAndMalformedPlacesGetNoRelay() {
         assertThat(List.of(
-                        held(PortOrHostName.passed(HOST, 443), ReplicaMode.POOL, FIRST),
-                        held(PortOrHostName.passed(HOST, 443), ReplicaMode.SINGLE, FIRST),
-                        held(PortOrHostName.passed(HOST, 70_000), ReplicaMode.ONE_AT_A_TIME, FIRST),
-                        held(PortOrHostName.passed("two words.example.org", 443), ReplicaMode.ONE_AT_A_TIME, FIRST)))
+                        held(PortOrHostName.passed(HOST, 443), ReplicaTrafficPolicy.POOL, FIRST),
+                        held(PortOrHostName.passed(HOST, 443), ReplicaTrafficPolicy.SINGLE, FIRST),
+                        held(PortOrHostName.passed(HOST, 70_000), ReplicaTrafficPolicy.ONE_AT_A_TIME, FIRST),
+                        held(
+                                PortOrHostName.passed("two words.example.org", 443),
+                                ReplicaTrafficPolicy.ONE_AT_A_TIME,
+                                FIRST)))
                 .allSatisfy(holdings -> assertThat(relays(holdings, true).all()).isEmpty());
     }
 }

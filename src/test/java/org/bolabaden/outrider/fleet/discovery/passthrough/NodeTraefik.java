@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
@@ -46,8 +46,8 @@ final class NodeTraefik {
     /** Hosts below {@code local.example.org} are each node's own, and an entry point must trust 10.8.0.0/24. */
     private record Policy(boolean writesRouters) implements PassthroughAdvertisingPolicy {
         @Override
-        public ReplicaMode copies(String host) {
-            return ReplicaMode.UNSAID;
+        public ReplicaTrafficPolicy copies(String host) {
+            return ReplicaTrafficPolicy.UNSAID;
         }
 
         @Override
@@ -109,8 +109,8 @@ final class NodeTraefik {
                 oldRules);
     }
 
-    LocalSniClaims names() {
-        return new LocalSniClaims(config(), version, Optional.of("websecure"), new Policy(writesRouters));
+    LocalSniRouteClassifier names() {
+        return new LocalSniRouteClassifier(config(), version, Optional.of("websecure"), new Policy(writesRouters));
     }
 
     private static JsonNode router(String name, String defaults, String keys) {

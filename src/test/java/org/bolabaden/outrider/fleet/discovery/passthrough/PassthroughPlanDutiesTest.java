@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Standing;
+import org.bolabaden.outrider.fleet.discovery.passthrough.AdvertisedSniRoute.Standing;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
@@ -40,8 +40,8 @@ class PassthroughPlanTest {
 
     private static final PassthroughAdvertisingPolicy POLICY = new PassthroughAdvertisingPolicy() {
         @Override
-        public ReplicaMode copies(String host) {
-            return ReplicaMode.UNSAID;
+        public ReplicaTrafficPolicy copies(String host) {
+            return ReplicaTrafficPolicy.UNSAID;
         }
 
         @Override
@@ -67,7 +67,7 @@ class PassthroughPlanTest {
     };
 
     /** A Traefik with that entry point, and a TCP router with those keys if there are any. */
-    private static LocalSniClaims traefik(String entryPoint, String router) {
+    private static LocalSniRouteClassifier traefik(String entryPoint, String router) {
         TraefikConfig config = ApiConfigParser.read(
                 list("[" + entryPoint + "]"),
                 ApiConfigParser.Lists.EMPTY,
@@ -76,7 +76,7 @@ class PassthroughPlanTest {
                         list("[{name: app@docker, loadBalancer: {servers: [{address: '172.18.0.2:5432'}]}}]"),
                         List.of()),
                 Optional.empty());
-        return new LocalSniClaims(config, Optional.empty(), Optional.empty(), POLICY);
+        return new LocalSniRouteClassifier(config, Optional.empty(), Optional.empty(), POLICY);
     }
 
     private static List<JsonNode> list(String yaml) {
@@ -87,19 +87,20 @@ class PassthroughPlanTest {
         }
     }
 
-    private static ObjectNode json(LocalSniClaims owner) {
+    private static ObjectNode json(LocalSniRouteClassifier owner) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        PassthroughJson.write(
+        PassthroughAdvertisementJson.write(
                 new PassthroughAdvertisement(List.copyOf(owner.claims()), SniForwardingLeases.NONE), json);
         return json;
     }
 
     /** The outcome when the hop is proven, and the owner has granted all that this node asks for. */
-    private static PassthroughPlan.Outcome outcome(LocalSniClaims local, JsonNode said) {
-        List<SniClaim> claims = PassthroughJson.read(said).claims();
+    private static PassthroughPlan.Outcome outcome(LocalSniRouteClassifier local, JsonNode said) {
+        List<AdvertisedSniRoute> claims =
+                PassthroughAdvertisementJson.read(said).claims();
         SniForwardingLeases asked = SniForwardingLeases.NONE.next(
                 plan(local, claims, SniForwardingLeases.NONE).input(0), Instant.EPOCH);
-        Set<SniName> names = claims.stream().map(SniClaim::name).collect(Collectors.toSet());
+        Set<SniName> names = claims.stream().map(AdvertisedSniRoute::name).collect(Collectors.toSet());
         SniForwardingLeases granted = SniForwardingLeases.NONE.next(
                 new SniForwardingLeases.Input(OWNER, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
         PassthroughPlan plan = plan(local, claims, granted);
@@ -107,7 +108,8 @@ class PassthroughPlanTest {
                 asked, new PassthroughPortProber.Results(plan.questions().keySet(), Set.of()), Set.of());
     }
 
-    private static PassthroughPlan plan(LocalSniClaims local, List<SniClaim> claims, SniForwardingLeases leases) {
+    private static PassthroughPlan plan(
+            LocalSniRouteClassifier local, List<AdvertisedSniRoute> claims, SniForwardingLeases leases) {
         PassthroughPeers.Peer owner = new PassthroughPeers.Peer(
                 Optional.of(new Endpoint("10.8.0.1", 443)),
                 new PassthroughAdvertisement(claims, leases),
@@ -171,14 +173,14 @@ class PassthroughPlanTest {
 
     @Test
     void aNodeWhoseVisitorsCanChooseTheirAddressPassesNothingOn() {
-        LocalSniClaims local = traefik("{name: db, address: ':5432', proxyProtocol: {insecure: true}}", "");
+        LocalSniRouteClassifier local = traefik("{name: db, address: ':5432', proxyProtocol: {insecure: true}}", "");
 
         assertClosed(outcome(local, json(traefik(DB, STORE))), "proxyProtocol.insecure");
     }
 
     @Test
     void aRouterWithAnUnknownKeyStaysAtHome() {
-        LocalSniClaims owner = traefik(DB, STORE + ", onlyFrom: office");
+        LocalSniRouteClassifier owner = traefik(DB, STORE + ", onlyFrom: office");
 
         assertThat(owner.kept())
                 .singleElement()
@@ -193,7 +195,7 @@ class PassthroughPlanTest {
             {name: db, address: '10.8.0.1:5432'}, {name: other, address: '203.0.113.1:5432'} | another entry point
             """)
     void anEntryPointThatIsNotMeantForTheNodesKeepsItsRouters(String entryPoints, String reason) {
-        LocalSniClaims owner = traefik(entryPoints, STORE);
+        LocalSniRouteClassifier owner = traefik(entryPoints, STORE);
 
         assertThat(owner.kept())
                 .singleElement()

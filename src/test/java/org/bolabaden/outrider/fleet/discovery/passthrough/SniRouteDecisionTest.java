@@ -15,7 +15,7 @@ import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.edg
 import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.tcpClaim;
 
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Standing;
+import org.bolabaden.outrider.fleet.discovery.passthrough.AdvertisedSniRoute.Standing;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -15,9 +15,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Kind;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Standing;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
+import org.bolabaden.outrider.fleet.discovery.passthrough.AdvertisedSniRoute.Kind;
+import org.bolabaden.outrider.fleet.discovery.passthrough.AdvertisedSniRoute.Standing;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +29,7 @@ class SniRouterBuilderTest {
     private static final String CATCH_ALL = "rule: 'HostSNI(`*`)', priority: 50";
     private static final String WILDCARD = "rule: 'Host(`*.example.org`)', priority: 50";
 
-    private static VisitedNode hearing(NodeTraefik local, SniClaim claim) {
+    private static VisitedNode hearing(NodeTraefik local, AdvertisedSniRoute claim) {
         return new VisitedNode(local).hears(FIRST, claim);
     }
 
@@ -37,7 +37,7 @@ class SniRouterBuilderTest {
         return hearing(traefik(), tcpClaim(Standing.SERVING));
     }
 
-    private static List<PassthroughRouters.Misdirected> misdirected(NodeTraefik local, SniClaim claim) {
+    private static List<PassthroughRouters.Misdirected> misdirected(NodeTraefik local, AdvertisedSniRoute claim) {
         return hearing(local, claim).outcome().routers().misdirected();
     }
 
@@ -123,12 +123,14 @@ class SniRouterBuilderTest {
     }
 
     /** Returns the claim of a router with client certificates and the priority 40, as a peer reads it. */
-    private static SniClaim reported(String release, String condition) {
+    private static AdvertisedSniRoute reported(String release, String condition) {
         String keys = "%s, priority: 40, rule: 'Host(`%s`) && %s'".formatted(NodeTraefik.CERTIFICATE, HOST, condition);
-        LocalSniClaims names = traefik().release(release).https("store", keys).names();
+        LocalSniRouteClassifier names =
+                traefik().release(release).https("store", keys).names();
         ObjectNode report = JsonNodeFactory.instance.objectNode();
-        PassthroughJson.write(PassthroughAdvertisement.NONE.with(List.copyOf(names.claims()), List.of()), report);
-        return PassthroughJson.read(report).claims().getFirst();
+        PassthroughAdvertisementJson.write(
+                PassthroughAdvertisement.NONE.with(List.copyOf(names.claims()), List.of()), report);
+        return PassthroughAdvertisementJson.read(report).claims().getFirst();
     }
 
     private static NodeTraefik withCatchAlls() {
@@ -185,7 +187,7 @@ class SniRouterBuilderTest {
 
     @Test
     void aNameThatIsPassedOnlyForSomeConnectionsGetsNo421() {
-        SniClaim claim = new SniClaim(
+        AdvertisedSniRoute claim = new AdvertisedSniRoute(
                 STORE,
                 Kind.TCP,
                 Standing.SERVING,
@@ -196,7 +198,7 @@ class SniRouterBuilderTest {
                 false,
                 Instant.EPOCH,
                 List.of(),
-                ReplicaMode.UNSAID);
+                ReplicaTrafficPolicy.UNSAID);
 
         assertThat(hearing(traefik(), claim).router().rule())
                 .isEqualTo("HostSNI(`store.example.org`) && (ALPN(`imap`))");

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.STORE;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.traefik;
 
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Standing;
+import org.bolabaden.outrider.fleet.discovery.passthrough.AdvertisedSniRoute.Standing;
 import org.junit.jupiter.api.Test;
 
 /** What a TCP rule asks besides the server name goes into the claim, so that the other nodes pass on the same connections. */
 class TcpRuleExtraMatchersTest {
-    private static SniClaim claimOf(String... rules) {
+    private static AdvertisedSniRoute claimOf(String... rules) {
         NodeTraefik owner = traefik();
         for (int i = 0; i < rules.length; i++) {
             owner.tcp("store" + i, "rule: '" + rules[i] + "'");
@@ -23,7 +23,7 @@ class TcpRuleExtraMatchersTest {
 
     @Test
     void aClaimCarriesTheClientAddressesAndProtocolsOfItsRule() {
-        SniClaim claim = claimOf("ClientIP(`192.0.2.0/24`) && HostSNI(`store.example.org`) && ALPN(`h2`)");
+        AdvertisedSniRoute claim = claimOf("ClientIP(`192.0.2.0/24`) && HostSNI(`store.example.org`) && ALPN(`h2`)");
 
         assertThat(claim.standing()).isEqualTo(Standing.SERVING);
         assertThat(claim.condition()).isEqualTo("ClientIP(`192.0.2.0/24`) && ALPN(`h2`)");
@@ -31,7 +31,7 @@ class TcpRuleExtraMatchersTest {
 
     @Test
     void theConditionOfAnotherNameInTheSameRuleIsLeftOut() {
-        SniClaim claim = claimOf(
+        AdvertisedSniRoute claim = claimOf(
                 "(HostSNI(`store.example.org`) && ALPN(`h2`)) || (HostSNI(`mail.example.org`) && ALPN(`imap`))");
 
         assertThat(claim.condition()).isEqualTo("ALPN(`h2`)");
@@ -39,7 +39,7 @@ class TcpRuleExtraMatchersTest {
 
     @Test
     void theConditionsOfSeveralRoutersAreAlternativesForThatNameAlone() {
-        SniClaim claim = claimOf(
+        AdvertisedSniRoute claim = claimOf(
                 "HostSNI(`store.example.org`) && ClientIP(`192.0.2.0/24`)",
                 "HostSNI(`store.example.org`) && ALPN(`h2`)");
 
@@ -49,7 +49,8 @@ class TcpRuleExtraMatchersTest {
 
     @Test
     void aRouterWithoutAConditionMakesTheNameEnough() {
-        SniClaim claim = claimOf("HostSNI(`store.example.org`) && ALPN(`h2`)", "HostSNI(`store.example.org`)");
+        AdvertisedSniRoute claim =
+                claimOf("HostSNI(`store.example.org`) && ALPN(`h2`)", "HostSNI(`store.example.org`)");
 
         assertThat(claim.standing()).isEqualTo(Standing.SERVING);
         assertThat(claim.condition()).isEmpty();
@@ -57,12 +58,12 @@ class TcpRuleExtraMatchersTest {
 
     @Test
     void aConditionThatMustNotGoIntoAnotherNodesFileKeepsTheNameAtHome() {
-        LocalSniClaims names = traefik()
+        LocalSniRouteClassifier names = traefik()
                 .tcp("store", "rule: 'HostSNI(`store.example.org`) && ALPN(`{{ .Key }}`)'")
                 .names();
 
         assertThat(names.claims())
-                .extracting(SniClaim::standing, SniClaim::condition)
+                .extracting(AdvertisedSniRoute::standing, AdvertisedSniRoute::condition)
                 .containsExactly(tuple(Standing.KEPT, ""));
         assertThat(names.kept())
                 .singleElement()

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PassthroughPortProber;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Kind;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Standing;
+import org.bolabaden.outrider.fleet.discovery.passthrough.AdvertisedSniRoute.Kind;
+import org.bolabaden.outrider.fleet.discovery.passthrough.AdvertisedSniRoute.Standing;
 import org.bolabaden.outrider.fleet.election.ElectionOutcome;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -35,8 +35,8 @@ final class VisitedNode {
 
     private static final List<NodeName> MEMBERS = List.of(FIRST, SECOND, THIRD);
 
-    private final LocalSniClaims local;
-    private final Map<NodeName, List<SniClaim>> claims = new TreeMap<>();
+    private final LocalSniRouteClassifier local;
+    private final Map<NodeName, List<AdvertisedSniRoute>> claims = new TreeMap<>();
     private final Map<NodeName, Set<String>> httpsHosts = new HashMap<>();
     private final Map<NodeName, Set<String>> refused = new HashMap<>();
     private final Set<NodeName> notGranting = new HashSet<>();
@@ -51,12 +51,12 @@ final class VisitedNode {
         local = traefik.names();
     }
 
-    static SniClaim tcpClaim(Standing standing) {
+    static AdvertisedSniRoute tcpClaim(Standing standing) {
         return tcpClaim(STORE, standing, 10);
     }
 
-    static SniClaim tcpClaim(SniName name, Standing standing, int priority) {
-        return new SniClaim(
+    static AdvertisedSniRoute tcpClaim(SniName name, Standing standing, int priority) {
+        return new AdvertisedSniRoute(
                 name,
                 Kind.TCP,
                 standing,
@@ -67,11 +67,11 @@ final class VisitedNode {
                 false,
                 Instant.EPOCH,
                 List.of(),
-                ReplicaMode.UNSAID);
+                ReplicaTrafficPolicy.UNSAID);
     }
 
-    static SniClaim certificateClaim(Standing standing) {
-        return new SniClaim(
+    static AdvertisedSniRoute certificateClaim(Standing standing) {
+        return new AdvertisedSniRoute(
                 STORE,
                 Kind.CLIENT_CERTIFICATE,
                 standing,
@@ -82,7 +82,7 @@ final class VisitedNode {
                 false,
                 Instant.EPOCH,
                 List.of(),
-                ReplicaMode.UNSAID);
+                ReplicaTrafficPolicy.UNSAID);
     }
 
     static Endpoint edgeOf(NodeName node) {
@@ -93,7 +93,7 @@ final class VisitedNode {
         return new PassthroughPortProber.Port(edgeOf(node), SniName.VISITORS);
     }
 
-    VisitedNode hears(NodeName node, SniClaim... theirs) {
+    VisitedNode hears(NodeName node, AdvertisedSniRoute... theirs) {
         claims.put(node, List.of(theirs));
         return this;
     }
@@ -183,8 +183,8 @@ final class VisitedNode {
                         .with(relays));
     }
 
-    private PassthroughPeers.Peer peer(NodeName node, List<SniClaim> theirs, SniForwardingLeases asked) {
-        Set<SniName> names = theirs.stream().map(SniClaim::name).collect(Collectors.toSet());
+    private PassthroughPeers.Peer peer(NodeName node, List<AdvertisedSniRoute> theirs, SniForwardingLeases asked) {
+        Set<SniName> names = theirs.stream().map(AdvertisedSniRoute::name).collect(Collectors.toSet());
         SniForwardingLeases leases = notGranting.contains(node)
                 ? SniForwardingLeases.NONE
                 : SniForwardingLeases.NONE.next(

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
@@ -111,7 +111,7 @@ class DiscoveredServicesMergeResultTest {
 
         assertThat(shop.balance()).isEqualTo(BalanceAlgorithm.LEASTCONN);
         assertThat(shop.backends()).singleElement().satisfies(backend -> {
-            Check.Http check = (Check.Http) backend.check();
+            HealthCheckDefinition.Http check = (HealthCheckDefinition.Http) backend.check();
             assertThat(check.request().path()).isEqualTo("/healthz");
             assertThat(check.request().headers())
                     .containsEntry(NodeForwardingHeaders.HEADER, NodeForwardingHeaders.LAST);
@@ -150,12 +150,12 @@ class DiscoveredServicesMergeResultTest {
 
         assertThat(on("node_1", words, containers, written).backends())
                 .singleElement()
-                .satisfies(backend -> assertThat(((Check.Several) backend.check()).parts())
+                .satisfies(backend -> assertThat(((HealthCheckDefinition.Several) backend.check()).parts())
                         .last()
                         .satisfies(itself -> assertThat(itself.common().of(backend.address()))
                                 .hasToString("172.18.0.5:8080")));
         assertThat(on("node2", words, containers, written).backends())
                 .singleElement()
-                .satisfies(backend -> assertThat(backend.check()).isInstanceOf(Check.Http.class));
+                .satisfies(backend -> assertThat(backend.check()).isInstanceOf(HealthCheckDefinition.Http.class));
     }
 }

@@ -14,7 +14,7 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
@@ -38,7 +38,7 @@ class FleetWideRouteServiceBuilderTest {
     private String checkedPath(String written, AdvertisedRoute route) throws ConfigurationException {
         Backend backend = backends("http: {shop.example.org: {check: {path: '" + written + "'}}}", node2(route))
                 .getFirst();
-        return ((Check.Http) backend.check()).request().path();
+        return ((HealthCheckDefinition.Http) backend.check()).request().path();
     }
 
     @Test

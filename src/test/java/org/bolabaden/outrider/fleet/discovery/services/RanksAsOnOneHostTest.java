@@ -114,7 +114,7 @@ class RanksAsOnOneHostTest {
         RouterPriorities priorities = RouterPriorities.of(
                 Offers.HERE,
                 EntryPointScheme.HTTPS,
-                HostNameRouters.byHost(Offers.HERE, offers).get(new HostNameOrWildcard(HOST)));
+                FleetRoutersForHostName.byHost(Offers.HERE, offers).get(new HostNameOrWildcard(HOST)));
         List<Written> routers = new ArrayList<>();
         for (FleetWideRoute shared : RouterPrioritiesTest.shared(offers)) {
             Label label = labels.stream()

@@ -15,13 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
-import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions.Level;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.advertised.XForwardedForHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.advertised.XForwardedForHopRequirements.Level;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ class RouteForwardingPlannerTest {
             route(SHOP.host().text(), SHOP.rule() + " && PathPrefix(`/api`)", "api", 80, NOW);
     private static final AdvertisedRoute OTHER_APPLICATION = route(SHOP.host().text(), SHOP.rule(), "other", 80, NOW);
     private static final AdvertisedRoute GUARDED =
-            needing(SHOP, NonProxyProtocolHopConditions.of(Level.ADDRESS, "bans@file is a plugin", false));
+            needing(SHOP, XForwardedForHopRequirements.of(Level.ADDRESS, "bans@file is a plugin", false));
 
     private final HopChoicesFleet fleet = new HopChoicesFleet();
 
@@ -48,11 +48,11 @@ class RouteForwardingPlannerTest {
                 fleet.choices(),
                 shop,
                 EntryPointScheme.HTTPS,
-                HostNameRouters.byHost(HERE, fleet.offers).get(SHOP.host()),
+                FleetRoutersForHostName.byHost(HERE, fleet.offers).get(SHOP.host()),
                 new HostPatternExclusions(HERE, fleet.offers, Registry.EMPTY, List.of()));
     }
 
-    private RouteForwardingPlan variant() {
+    private ForwardingRouterSettings variant() {
         return variants().variant().orElseThrow();
     }
 
@@ -60,7 +60,7 @@ class RouteForwardingPlannerTest {
         int priority = Offers.priority(route);
         return route.with(
                 EntryPointScheme.HTTPS,
-                new AdvertisedRouter(priority, priority, options, NonProxyProtocolHopConditions.NONE));
+                new AdvertisedRouter(priority, priority, options, XForwardedForHopRequirements.NONE));
     }
 
     /** The files of node1 define the TLS options modern and old, and its entry point has the given ones. */
@@ -127,7 +127,7 @@ class RouteForwardingPlannerTest {
         fleet.has(3, entryPoint(NODES), API);
         fleet.reachesByProxy(2);
 
-        assertThat(variant().hopKind()).isEqualTo(RouteForwardingPlan.HopKind.PROXY);
+        assertThat(variant().hopKind()).isEqualTo(ForwardingRouterSettings.HopKind.PROXY);
     }
 
     @ParameterizedTest

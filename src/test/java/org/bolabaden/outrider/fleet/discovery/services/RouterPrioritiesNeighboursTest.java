@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
@@ -63,7 +63,7 @@ class RouterPrioritiesNeighboursTest {
                 RouterPriorities.of(
                         HERE,
                         EntryPointScheme.HTTPS,
-                        HostNameRouters.byHost(HERE, offers).get(new HostNameOrWildcard(SHOP))),
+                        FleetRoutersForHostName.byHost(HERE, offers).get(new HostNameOrWildcard(SHOP))),
                 Offers.shared(offers, NOW).stream()
                         .filter(shared -> shared.owners().values().stream()
                                 .anyMatch(route -> route.router().equals(PAGES.router())))
@@ -147,9 +147,9 @@ class RouterPrioritiesNeighboursTest {
 
     @Test
     void aSickCopyIsBypassedEvenIfTheFirstCopyHasAnotherName() {
-        AdvertisedRoute spare = Offers.since(label("spare", WHOLE, 10), NOW).with(ReplicaMode.ONE_AT_A_TIME);
+        AdvertisedRoute spare = Offers.since(label("spare", WHOLE, 10), NOW).with(ReplicaTrafficPolicy.ONE_AT_A_TIME);
 
-        assertThat(ranking(node1(spare), node2(PAGES.with(ReplicaMode.ONE_AT_A_TIME)))
+        assertThat(ranking(node1(spare), node2(PAGES.with(ReplicaTrafficPolicy.ONE_AT_A_TIME)))
                         .above())
                 .hasValue(11);
     }

@@ -16,7 +16,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.RouteForwardingPlan;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
@@ -39,8 +39,8 @@ class RouterPrioritiesTest {
     }
 
     private static RouterPriorities here(Map<NodeName, NodeRouteAdvertisement> offers) {
-        HostNameRouters host = HostNameRouters.byHost(HERE, offers)
-                .getOrDefault(new HostNameOrWildcard(HOST), new HostNameRouters(Map.of(), Map.of(), List.of()));
+        FleetRoutersForHostName host = FleetRoutersForHostName.byHost(HERE, offers)
+                .getOrDefault(new HostNameOrWildcard(HOST), new FleetRoutersForHostName(Map.of(), Map.of(), List.of()));
         return RouterPriorities.of(HERE, EntryPointScheme.HTTPS, host);
     }
 
@@ -59,7 +59,7 @@ class RouterPrioritiesTest {
         FleetWideRoute shop = shared(Map.of(HERE, here)).getFirst();
 
         assertThat(here(here).guard(shop))
-                .hasValue(new RouteForwardingPlan.Guard(
+                .hasValue(new ForwardingRouterSettings.Guard(
                         Offers.priority(shop.route()) + 1,
                         new ClientIpRequirements(List.of("10.8.0.0/24"), false, false),
                         List.of()));

@@ -14,7 +14,7 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
@@ -31,7 +31,7 @@ class SharedRoutesOrderTest {
         return Offers.shared(fleet(reports), NOW);
     }
 
-    private static List<NodeName> ownersIfNode2IsOlder(ReplicaMode copies) {
+    private static List<NodeName> ownersIfNode2IsOlder(ReplicaTrafficPolicy copies) {
         return shared(node1(Offers.since(PAGES, NOW).with(copies)), node2(PAGES.with(copies)))
                 .getFirst()
                 .nodes();
@@ -39,8 +39,8 @@ class SharedRoutesOrderTest {
 
     @Test
     void copiesTakeTurnsByAgeAndAPoolIsListedByName() {
-        assertThat(ownersIfNode2IsOlder(ReplicaMode.ONE_AT_A_TIME)).containsExactly(OTHER, HERE);
-        assertThat(ownersIfNode2IsOlder(ReplicaMode.UNSAID)).containsExactly(HERE, OTHER);
+        assertThat(ownersIfNode2IsOlder(ReplicaTrafficPolicy.ONE_AT_A_TIME)).containsExactly(OTHER, HERE);
+        assertThat(ownersIfNode2IsOlder(ReplicaTrafficPolicy.UNSAID)).containsExactly(HERE, OTHER);
     }
 
     @Test

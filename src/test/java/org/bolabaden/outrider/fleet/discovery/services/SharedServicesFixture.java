@@ -27,13 +27,13 @@ import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.XForwardedForHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
-import org.bolabaden.outrider.fleet.discovery.hops.ForwardingMethodSelector;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughJson;
+import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughAdvertisementJson;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
@@ -78,7 +78,7 @@ public final class SharedServicesFixture {
                     .put("entry_point", "websecure")
                     .put("internal", false)
                     .put("since", NOW.toEpochMilli());
-            return new Report(node, offers.with(PassthroughJson.read(passed)));
+            return new Report(node, offers.with(PassthroughAdvertisementJson.read(passed)));
         }
 
         private Report with(List<WildcardRouter> wide, NodeLinkReport links) {
@@ -148,7 +148,7 @@ public final class SharedServicesFixture {
     /** The same route behind a guard that must see the visitor's address. */
     public static AdvertisedRoute guarded(AdvertisedRoute route, String cause) {
         return Offers.needing(
-                route, NonProxyProtocolHopConditions.of(NonProxyProtocolHopConditions.Level.ADDRESS, cause, true));
+                route, XForwardedForHopRequirements.of(XForwardedForHopRequirements.Level.ADDRESS, cause, true));
     }
 
     /** A router for HTTPS that stays at home. */
@@ -188,8 +188,8 @@ public final class SharedServicesFixture {
     }
 
     public static ConfigWithDiscoveredServices state(Configuration files, DiscoveredServicesMergeResult.Input known) {
-        ForwardingMethodSelector choices =
-                ForwardingMethodSelector.of(files.settings(), files.registry(), known.offers(), known.hops());
+        HopProtocolSelector choices =
+                HopProtocolSelector.of(files.settings(), files.registry(), known.offers(), known.hops());
         return ConfigWithDiscoveredServices.of(
                 files, known, choices, shared(files.settings(), files.registry(), known, NOW), Optional.empty(), NOW);
     }
@@ -197,7 +197,7 @@ public final class SharedServicesFixture {
     /** Takes the steps of the routing decision that concern Traefik's labels. */
     public static DiscoveredServicesMergeResult shared(
             NodeSettings settings, Registry files, DiscoveredServicesMergeResult.Input known, Instant now) {
-        ForwardingMethodSelector choices = ForwardingMethodSelector.of(settings, files, known.offers(), known.hops());
+        HopProtocolSelector choices = HopProtocolSelector.of(settings, files, known.offers(), known.hops());
         HostNameOwners owners = Offers.owners(files, choices.offers(), Map.of(), known.nodes(), now);
         return DiscoveredServicesMergeResult.of(
                 settings, files, known, choices, FleetWideRoutes.of(owners.routes(), owners.ownership(), files));

@@ -12,13 +12,13 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
 import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
-import org.bolabaden.outrider.fleet.discovery.advertised.NonProxyProtocolHopConditions;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.advertised.XForwardedForHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
@@ -101,8 +101,9 @@ class SpilloverRoutesTest {
 
     @Test
     void copiesThatTakeTurnsOrKeepSessionsNeverShare() throws Exception {
-        assertThat(shares(ROUTE, ROUTE.with(ReplicaMode.ONE_AT_A_TIME))).isFalse();
-        assertThat(shares(ROUTE.with(ReplicaMode.SINGLE), ROUTE)).isFalse();
+        assertThat(shares(ROUTE, ROUTE.with(ReplicaTrafficPolicy.ONE_AT_A_TIME)))
+                .isFalse();
+        assertThat(shares(ROUTE.with(ReplicaTrafficPolicy.SINGLE), ROUTE)).isFalse();
         assertThat(shares(ROUTE, with(AuthMiddlewarePresence.NONE, true))).isFalse();
     }
 
@@ -120,8 +121,7 @@ class SpilloverRoutesTest {
     @Test
     void theHopByHeadersSharesOnlyWhereBothNodesBelieveTheVisitorsAddress() throws Exception {
         AdvertisedRoute judging = Offers.needing(
-                ROUTE,
-                NonProxyProtocolHopConditions.of(NonProxyProtocolHopConditions.Level.FORWARDED, "a login", false));
+                ROUTE, XForwardedForHopRequirements.of(XForwardedForHopRequirements.Level.FORWARDED, "a login", false));
         here = BY_HEADERS;
         there = BY_HEADERS;
 

@@ -52,7 +52,8 @@ class ContainerConflictResolverTest {
     }
 
     private List<String> services() {
-        return new ContainerServices(Registry.EMPTY, new NodeName("node3"), Registry.EMPTY.nodes(), Set.of(), Set.of())
+        return new ContainerServiceRegistrar(
+                        Registry.EMPTY, new NodeName("node3"), Registry.EMPTY.nodes(), Set.of(), Set.of())
                 .with(Contests.of(Registry.EMPTY, offers, nodes)).services().values().stream()
                         .map(service -> service.port().orElseThrow() + " " + service.backends())
                         .toList();

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
@@ -31,11 +31,11 @@ final class Contests {
     /** Returns the host names, and routers with their provider, that the labels keep to their node. */
     static Set<String> withheld(LocalPublishedServices own) {
         return own.routers().keySet().stream()
-                .filter(name -> own.routers().get(name) == ReplicaMode.THIS_NODE_ONLY)
+                .filter(name -> own.routers().get(name) == ReplicaTrafficPolicy.THIS_NODE_ONLY)
                 .collect(Collectors.toSet());
     }
 
-    static Registry served(ContainerServices services, Map<NodeName, List<PublishedPortService>> offers) {
+    static Registry served(ContainerServiceRegistrar services, Map<NodeName, List<PublishedPortService>> offers) {
         return services.with(of(services.registry(), offers, DeadAndRenamedNodes.ALL_ALIVE));
     }
 }

@@ -176,7 +176,7 @@ class OddLabelsTest {
                 """);
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
         NodeSettings settings = files.settings();
-        ContainerServices services = new ContainerServices(
+        ContainerServiceRegistrar services = new ContainerServiceRegistrar(
                 files.registry(settings), NODE, files.registry(settings).nodes(), Set.of(6379, 6380, 6381), Set.of());
         List<PublishedPortService> good = OutriderLabels.read(List.of(new Container(
                         "good",

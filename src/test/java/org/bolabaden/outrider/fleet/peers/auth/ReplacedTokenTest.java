@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import org.awaitility.Awaitility;
-import org.bolabaden.outrider.support.files.FileChangeStamp;
+import org.bolabaden.outrider.support.files.FileAttributesFingerprint;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +19,7 @@ class ReplacedTokenTest {
     void aChangeOfAFileThatHadLongStayedTheSameCountsAtOnce(@TempDir Path directory) throws Exception {
         Path file = Files.writeString(directory.resolve("token"), "token-4711-first");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-        Awaitility.await().until(() -> FileChangeStamp.of(file).isSettled(Instant.now()));
+        Awaitility.await().until(() -> FileAttributesFingerprint.of(file).isSettled(Instant.now()));
         PeerToken token = new PeerToken();
         assertThat(token.read(file).text()).isEqualTo("token-4711-first");
 

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
-import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.checks.TcpExpectation;
@@ -31,9 +31,9 @@ final class Backends {
     private String path = "/";
     private boolean tcp;
     private HttpVersion version = HttpVersion.HTTP_1_1;
-    private Optional<Function<Check.Common, Check>> other = Optional.empty();
+    private Optional<Function<HealthCheckDefinition.Common, HealthCheckDefinition>> other = Optional.empty();
     private Map<String, String> headers = Map.of();
-    private Optional<Check.Http.Expectation> expectation = Optional.empty();
+    private Optional<HealthCheckDefinition.Http.Expectation> expectation = Optional.empty();
     private Optional<HealthCheckTlsSettings> checkTls = Optional.empty();
     private Optional<EscapedBytes> send = Optional.empty();
     private Optional<TcpExpectation> expect = Optional.empty();
@@ -95,15 +95,15 @@ final class Backends {
 
     /** Uses a gRPC check. An empty service name asks about the whole server. */
     Backends grpc(String service) {
-        return check(common -> new Check.Grpc(common, service, hostHeader, checkTls));
+        return check(common -> new HealthCheckDefinition.Grpc(common, service, hostHeader, checkTls));
     }
 
     Backends command(String... words) {
-        return check(common -> new Check.Exec(common, List.of(words)));
+        return check(common -> new HealthCheckDefinition.Exec(common, List.of(words)));
     }
 
     /** A check of another kind than HTTP and TCP. */
-    Backends check(Function<Check.Common, Check> kind) {
+    Backends check(Function<HealthCheckDefinition.Common, HealthCheckDefinition> kind) {
         other = Optional.of(kind);
         return this;
     }
@@ -115,7 +115,7 @@ final class Backends {
     }
 
     /** All that an HTTP answer must have. */
-    Backends expecting(Check.Http.Expectation value) {
+    Backends expecting(HealthCheckDefinition.Http.Expectation value) {
         expectation = Optional.of(value);
         return this;
     }
@@ -195,15 +195,15 @@ final class Backends {
     }
 
     Backend build() {
-        Check.Schedule schedule = new Check.Schedule(interval, timeout);
-        Check.Common common = new Check.Common(schedule, checkAddress, checkPort);
-        Check check = other.map(kind -> kind.apply(common))
+        HealthCheckDefinition.Schedule schedule = new HealthCheckDefinition.Schedule(interval, timeout);
+        HealthCheckDefinition.Common common = new HealthCheckDefinition.Common(schedule, checkAddress, checkPort);
+        HealthCheckDefinition check = other.map(kind -> kind.apply(common))
                 .orElseGet(() -> tcp
-                        ? new Check.Tcp(common, send, expect, checkTls)
-                        : new Check.Http(
+                        ? new HealthCheckDefinition.Tcp(common, send, expect, checkTls)
+                        : new HealthCheckDefinition.Http(
                                 common,
-                                new Check.Http.Request(method, path, hostHeader, headers, follow),
-                                expectation.orElseGet(() -> Check.Http.Expectation.of(status, body)),
+                                new HealthCheckDefinition.Http.Request(method, path, hostHeader, headers, follow),
+                                expectation.orElseGet(() -> HealthCheckDefinition.Http.Expectation.of(status, body)),
                                 checkTls,
                                 version));
         BackendId id = new BackendId(new ServiceName(service), new Endpoint(host, port));

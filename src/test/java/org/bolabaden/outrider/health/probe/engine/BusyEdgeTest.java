@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.health.probe.CheckThrottlePolicy;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeResult;
@@ -52,7 +52,8 @@ class BusyEdgeTest {
     private String outcome() throws Exception {
         Path authority = Files.writeString(directory.resolve("ca.pem"), certificates.pem("ca"));
         SSLSocketFactory tls = certificates.server("good").getSocketFactory();
-        Check.Common patient = new Check.Common(new Check.Schedule(TIMEOUT, TIMEOUT).patient(Duration.ofSeconds(15)));
+        HealthCheckDefinition.Common patient = new HealthCheckDefinition.Common(
+                new HealthCheckDefinition.Schedule(TIMEOUT, TIMEOUT).patient(Duration.ofSeconds(15)));
         try (ServerSocket edge = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
                 EngineFixture engine = EngineFixture.telling(new Charging())) {
             Thread.startVirtualThread(() -> answerLate(edge, tls));
@@ -60,7 +61,7 @@ class BusyEdgeTest {
                     .url("https://127.0.0.1:" + edge.getLocalPort())
                     .authorities(authority)
                     .serverName("localhost")
-                    .check(_ -> new Check.Tls(patient, Duration.ZERO, Optional.empty())));
+                    .check(_ -> new HealthCheckDefinition.Tls(patient, Duration.ZERO, Optional.empty())));
         }
     }
 

@@ -13,9 +13,9 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.checks.Check.Dns.RecordType;
-import org.bolabaden.outrider.config.registry.checks.Check.Dns.Transport;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition.Dns.RecordType;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition.Dns.Transport;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.TestingBind;
@@ -62,7 +62,8 @@ class DnsCheckTest {
     private static Backends asking(int port, Transport transport, String query, RecordType record, String answer) {
         return Backends.at(port)
                 .timeout(Duration.ofSeconds(10))
-                .check(common -> new Check.Dns(common, query, record, Optional.ofNullable(answer), transport));
+                .check(common ->
+                        new HealthCheckDefinition.Dns(common, query, record, Optional.ofNullable(answer), transport));
     }
 
     private static Backends asking(int port) {

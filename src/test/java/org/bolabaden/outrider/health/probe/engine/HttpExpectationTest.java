@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.ExpectedHeaderValue;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.Regex;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
@@ -33,8 +33,8 @@ class HttpExpectationTest {
         engine.close();
     }
 
-    private static Check.Http.Expectation headers(String name, String written) {
-        return new Check.Http.Expectation(
+    private static HealthCheckDefinition.Http.Expectation headers(String name, String written) {
+        return new HealthCheckDefinition.Http.Expectation(
                 HttpStatusRanges.DEFAULT,
                 Optional.empty(),
                 Optional.empty(),
@@ -43,8 +43,8 @@ class HttpExpectationTest {
                 Map.of());
     }
 
-    private static Check.Http.Expectation identity(String name, String written) {
-        return new Check.Http.Expectation(
+    private static HealthCheckDefinition.Http.Expectation identity(String name, String written) {
+        return new HealthCheckDefinition.Http.Expectation(
                 HttpStatusRanges.DEFAULT,
                 Optional.empty(),
                 Optional.empty(),
@@ -53,13 +53,14 @@ class HttpExpectationTest {
                 Map.of(name, ExpectedHeaderValue.parse(written)));
     }
 
-    private static Check.Http.Expectation body(Optional<String> text, String regex, Map<String, String> json) {
-        return new Check.Http.Expectation(
+    private static HealthCheckDefinition.Http.Expectation body(
+            Optional<String> text, String regex, Map<String, String> json) {
+        return new HealthCheckDefinition.Http.Expectation(
                 HttpStatusRanges.DEFAULT, text, Optional.of(regex).map(Regex::new), Map.of(), json, Map.of());
     }
 
-    private static Check.Http.Expectation json(String pointer, String value) {
-        return new Check.Http.Expectation(
+    private static HealthCheckDefinition.Http.Expectation json(String pointer, String value) {
+        return new HealthCheckDefinition.Http.Expectation(
                 HttpStatusRanges.DEFAULT,
                 Optional.empty(),
                 Optional.empty(),
@@ -68,7 +69,7 @@ class HttpExpectationTest {
                 Map.of());
     }
 
-    private static String outcome(String answer, Check.Http.Expectation expectation) throws Exception {
+    private static String outcome(String answer, HealthCheckDefinition.Http.Expectation expectation) throws Exception {
         try (TestingHttpServer server = TestingHttpServer.answering(TestingHttpServer.raw(answer))) {
             return engine.outcome(Backends.at(server.port()).timeout(LONG).expecting(expectation));
         }
@@ -152,9 +153,11 @@ class HttpExpectationTest {
     @Test
     void aCompressedBodyIsNotUnpacked() throws Exception {
         String packed = "HTTP/1.1 200 OK\r\nContent-Encoding: gzip\r\n\r\nok";
-        assertThat(outcome(packed, Check.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.of("ok"))))
+        assertThat(outcome(
+                        packed, HealthCheckDefinition.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.of("ok"))))
                 .isEqualTo("protocol:compressed");
-        assertThat(outcome(packed, Check.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.empty())))
+        assertThat(outcome(
+                        packed, HealthCheckDefinition.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.empty())))
                 .isEqualTo("passed");
     }
 

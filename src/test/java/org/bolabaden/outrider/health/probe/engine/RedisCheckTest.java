@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.checks.Check.Redis.Role;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition.Redis.Role;
 import org.bolabaden.outrider.health.probe.TestingCertificates;
 import org.bolabaden.outrider.health.probe.TestingRedis;
 import org.bolabaden.outrider.health.probe.protocols.RedisProber;
@@ -47,7 +47,7 @@ class RedisCheckTest {
             int port, Optional<Role> role, Optional<Duration> lag, Optional<LoginCredentials> login) {
         return Backends.at(port)
                 .timeout(LONG)
-                .check(common -> new Check.Redis(common, role, lag, login, Optional.empty()));
+                .check(common -> new HealthCheckDefinition.Redis(common, role, lag, login, Optional.empty()));
     }
 
     private static String outcome(int port) throws Exception {
@@ -187,7 +187,7 @@ class RedisCheckTest {
                     Optional.of(new HealthCheckTlsSettings.Credentials(certificate, key)));
             Backends secure = Backends.at(port)
                     .timeout(LONG)
-                    .check(common -> new Check.Redis(
+                    .check(common -> new HealthCheckDefinition.Redis(
                             common, Optional.of(Role.PRIMARY), Optional.empty(), Optional.empty(), Optional.of(shown)));
             assertThat(redis.port()).isNotEqualTo(port);
             assertThat(engine.outcome(secure)).isEqualTo("passed");

@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,11 +25,12 @@ class RoundTripTest {
                 ServerSocket server = new ServerSocket(0, 1, here);
                 Socket _ = new Socket(here, server.getLocalPort());
                 Socket _ = new Socket(here, server.getLocalPort())) {
-            Check.Schedule schedule = new Check.Schedule(Duration.ofSeconds(2), Duration.ofMillis(1_800));
+            HealthCheckDefinition.Schedule schedule =
+                    new HealthCheckDefinition.Schedule(Duration.ofSeconds(2), Duration.ofMillis(1_800));
             Backend distant = Backends.at(server.getLocalPort())
                     .build()
-                    .with(new Check.Tcp(
-                            new Check.Common(schedule.patient(Duration.ZERO)),
+                    .with(new HealthCheckDefinition.Tcp(
+                            new HealthCheckDefinition.Common(schedule.patient(Duration.ZERO)),
                             EscapedBytes.parse("ping"),
                             Optional.empty(),
                             Optional.empty()));

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.checks.Check.Several.Mode;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition.Several.Mode;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.values.Weight;
@@ -31,18 +31,18 @@ class SeveralChecksTest {
         return Arrays.stream(literals).map(InetAddress::ofLiteral).toList();
     }
 
-    private static Check http(Check.Common common, String path) {
-        return new Check.Http(
+    private static HealthCheckDefinition http(HealthCheckDefinition.Common common, String path) {
+        return new HealthCheckDefinition.Http(
                 common,
-                new Check.Http.Request("GET", path, Optional.empty(), Map.of()),
-                Check.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.empty()),
+                new HealthCheckDefinition.Http.Request("GET", path, Optional.empty(), Map.of()),
+                HealthCheckDefinition.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.empty()),
                 Optional.empty(),
                 HttpVersion.HTTP_1_1);
     }
 
-    private static Check tcp(Check.Common common, int port) {
-        return new Check.Tcp(
-                new Check.Common(common.schedule(), Optional.empty(), Optional.of(port)),
+    private static HealthCheckDefinition tcp(HealthCheckDefinition.Common common, int port) {
+        return new HealthCheckDefinition.Tcp(
+                new HealthCheckDefinition.Common(common.schedule(), Optional.empty(), Optional.of(port)),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
@@ -50,7 +50,8 @@ class SeveralChecksTest {
 
     private static Backends several(int port, Mode mode, int tcpPort) {
         return Backends.at(port)
-                .check(common -> new Check.Several(common, mode, List.of(http(common, "/a"), tcp(common, tcpPort))));
+                .check(common -> new HealthCheckDefinition.Several(
+                        common, mode, List.of(http(common, "/a"), tcp(common, tcpPort))));
     }
 
     private static String said(ProbeResult result) {
@@ -203,12 +204,12 @@ class SeveralChecksTest {
         try (TestingHttpServer server = TestingHttpServer.answering(TestingHttpServer.status(200, ""));
                 EngineFixture engine = EngineFixture.start()) {
             Backends backend = Backends.at(server.port())
-                    .check(common -> new Check.Several(
+                    .check(common -> new HealthCheckDefinition.Several(
                             common,
                             Mode.ALL,
                             List.of(
                                     http(
-                                            new Check.Common(
+                                            new HealthCheckDefinition.Common(
                                                     common.schedule(), Optional.of("nobody.example"), Optional.empty()),
                                             "/"),
                                     http(common, "/b"))));
@@ -224,8 +225,8 @@ class SeveralChecksTest {
         try (TestingHttpServer silent = TestingHttpServer.answering(TestingHttpServer.rawThenSilence(""));
                 EngineFixture engine = EngineFixture.start()) {
             engine.replace(several(silent.port(), Mode.ANY, silent.port())
-                    .check(common ->
-                            new Check.Several(common, Mode.ALL, List.of(http(common, "/a"), http(common, "/b"))))
+                    .check(common -> new HealthCheckDefinition.Several(
+                            common, Mode.ALL, List.of(http(common, "/a"), http(common, "/b"))))
                     .timeout(Duration.ofMinutes(1))
                     .build());
             await().until(() -> engine.engine.statistics().inFlight() == 2);

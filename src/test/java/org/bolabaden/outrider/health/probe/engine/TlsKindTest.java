@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.X509KeyManager;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.TestingCertificates;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
@@ -59,7 +59,8 @@ class TlsKindTest {
     private static Backends handshake(TestingHttpServer server, Duration minValidity) {
         return Backends.at(server.port())
                 .timeout(LONG)
-                .check(common -> new Check.Tls(common, minValidity, Optional.of(trusting(authorities))));
+                .check(common ->
+                        new HealthCheckDefinition.Tls(common, minValidity, Optional.of(trusting(authorities))));
     }
 
     @Test

@@ -18,7 +18,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,8 +44,10 @@ class Http2ProberTest {
     private final Prober conversation = conversation();
 
     private static Prober conversation() {
-        Check.Common common = new Check.Common(new Check.Schedule(Duration.ofSeconds(2), Duration.ofMillis(500)));
-        Check.Grpc check = new Check.Grpc(common, "a", Optional.empty(), Optional.empty());
+        HealthCheckDefinition.Common common = new HealthCheckDefinition.Common(
+                new HealthCheckDefinition.Schedule(Duration.ofSeconds(2), Duration.ofMillis(500)));
+        HealthCheckDefinition.Grpc check =
+                new HealthCheckDefinition.Grpc(common, "a", Optional.empty(), Optional.empty());
         Prober begun =
                 GrpcProber.Source.of(check, "app", false, "outrider/test").begin();
         assertThat(begun.connected(Instant.EPOCH, ProbeResultDetails.NOTHING)).isInstanceOf(NextProberAction.Say.class);

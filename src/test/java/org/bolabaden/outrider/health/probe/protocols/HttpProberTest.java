@@ -12,7 +12,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.junit.jupiter.api.Test;
@@ -219,9 +219,10 @@ class HttpProberTest {
     }
 
     private static Prober parser(String text, boolean head) {
-        Check.Http.Request request = new Check.Http.Request(head ? "HEAD" : "GET", "/", Optional.empty(), Map.of());
-        Check.Http.Expectation expected =
-                Check.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.ofNullable(text));
+        HealthCheckDefinition.Http.Request request =
+                new HealthCheckDefinition.Http.Request(head ? "HEAD" : "GET", "/", Optional.empty(), Map.of());
+        HealthCheckDefinition.Http.Expectation expected =
+                HealthCheckDefinition.Http.Expectation.of(HttpStatusRanges.DEFAULT, Optional.ofNullable(text));
         return HttpProber.Source.of(request, expected, "http", "web", "test").begin();
     }
 

@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.ExpectedHeaderValue;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResultDetails;
@@ -20,16 +20,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What an answer's headers decide: whose it is, where it is, whether it is as expected, and where its body ends. */
 class HttpResponseHeadersTest {
     private static final String OK = "HTTP/1.1 200 OK\r\n";
-    private static final Check.Http.Request REQUEST = new Check.Http.Request("GET", "/", Optional.empty(), Map.of());
-    private static final Check.Http.Request FOLLOWING =
-            new Check.Http.Request("GET", "/", Optional.empty(), Map.of(), true);
+    private static final HealthCheckDefinition.Http.Request REQUEST =
+            new HealthCheckDefinition.Http.Request("GET", "/", Optional.empty(), Map.of());
+    private static final HealthCheckDefinition.Http.Request FOLLOWING =
+            new HealthCheckDefinition.Http.Request("GET", "/", Optional.empty(), Map.of(), true);
     private static final HttpStatusRanges SUCCESS = new HttpStatusRanges(List.of(new HttpStatusRanges.Range(200, 299)));
 
     private static ByteBuffer bytes(String text) {
         return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static Prober awaiting(Check.Http.Expectation expected, Check.Http.Request request) {
+    private static Prober awaiting(
+            HealthCheckDefinition.Http.Expectation expected, HealthCheckDefinition.Http.Request request) {
         return HttpProber.Source.of(request, expected, "http", "web", "test").begin();
     }
 
@@ -37,11 +39,11 @@ class HttpResponseHeadersTest {
         return new NextProberAction.Failed(kind, detail);
     }
 
-    private static Check.Http.Expectation expecting(
+    private static HealthCheckDefinition.Http.Expectation expecting(
             Optional<String> body,
             Map<String, ExpectedHeaderValue> headers,
             Map<String, ExpectedHeaderValue> identity) {
-        return new Check.Http.Expectation(SUCCESS, body, Optional.empty(), headers, Map.of(), identity);
+        return new HealthCheckDefinition.Http.Expectation(SUCCESS, body, Optional.empty(), headers, Map.of(), identity);
     }
 
     private static Prober expecting(String header, String value) {

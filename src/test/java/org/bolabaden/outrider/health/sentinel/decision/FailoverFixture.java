@@ -117,10 +117,10 @@ public final class FailoverFixture {
     /** No time passes, but the clock says that it did. */
     public FailoverFixture clockSet(double seconds) {
         now = now.plusNanos(Math.round(seconds * 1e9));
-        return then(new SentinelUpdate.Ticked(now));
+        return then(new SentinelObservation.Ticked(now));
     }
 
-    public FailoverFixture then(SentinelUpdate signal) {
+    public FailoverFixture then(SentinelObservation signal) {
         follower = follower.next(signal);
         return this;
     }
@@ -146,7 +146,7 @@ public final class FailoverFixture {
             Map<SentinelId, Endpoint> others,
             SentinelMasterReply.Flag... flags) {
         SentinelMasterReply view = new SentinelMasterReply(primary, new Epoch(epoch), Set.of(flags));
-        return then(new SentinelUpdate.Viewed(now, sentinel(sentinel), address, view, others));
+        return then(new SentinelObservation.Viewed(now, sentinel(sentinel), address, view, others));
     }
 
     /** All sentinels name it. */
@@ -156,7 +156,7 @@ public final class FailoverFixture {
     }
 
     FailoverFixture hears(int sentinel, SentinelEvent event) {
-        return then(new SentinelUpdate.Heard(now, sentinel(sentinel), place(sentinel), event));
+        return then(new SentinelObservation.Heard(now, sentinel(sentinel), place(sentinel), event));
     }
 
     FailoverFixture votes(int voter, int leader, long epoch) {
@@ -187,7 +187,7 @@ public final class FailoverFixture {
     }
 
     FailoverFixture loses(int sentinel) {
-        return then(new SentinelUpdate.Lost(now, sentinel(sentinel), place(sentinel)));
+        return then(new SentinelObservation.Lost(now, sentinel(sentinel), place(sentinel)));
     }
 
     public FailoverFixture master(Endpoint redis) {
@@ -199,7 +199,7 @@ public final class FailoverFixture {
     }
 
     public FailoverFixture answers(Endpoint redis, RedisRole role, Instant asked) {
-        return then(new SentinelUpdate.Answered(now, redis, role, asked));
+        return then(new SentinelObservation.Answered(now, redis, role, asked));
     }
 
     /** Whom sessions may go to. */

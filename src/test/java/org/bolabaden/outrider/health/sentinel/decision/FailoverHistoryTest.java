@@ -75,8 +75,8 @@ class FailoverHistoryTest {
     @Test
     void whatIsDoneAboutItIsNoted() {
         FailoverFixture scene = failedOver();
-        scene.then(new SentinelUpdate.Noted(scene.now(), APPLIED, ""))
-                .then(new SentinelUpdate.Noted(scene.now(), SESSIONS_CUT, "3 sessions"));
+        scene.then(new SentinelObservation.Noted(scene.now(), APPLIED, ""))
+                .then(new SentinelObservation.Noted(scene.now(), SESSIONS_CUT, "3 sessions"));
 
         assertThat(last(scene).at(APPLIED)).contains(scene.now());
         assertThat(last(scene).at(SESSIONS_CUT)).contains(scene.now());

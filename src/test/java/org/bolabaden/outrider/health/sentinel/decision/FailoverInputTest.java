@@ -38,7 +38,7 @@ class FailoverInputTest {
         SentinelMasterReply view = new SentinelMasterReply(primary, new Epoch(epoch), Set.of(flags));
         heard.put(
                 sentinel(number),
-                Sentinel.first(new SentinelUpdate.Viewed(since, sentinel(number), place(number), view, Map.of())));
+                Sentinel.first(new SentinelObservation.Viewed(since, sentinel(number), place(number), view, Map.of())));
         return this;
     }
 

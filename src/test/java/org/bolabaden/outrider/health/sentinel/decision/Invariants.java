@@ -74,7 +74,7 @@ final class Invariants implements SimulatedOutrider.Witness {
     @Override
     public void stepped(
             SimulatedOutrider outrider,
-            SentinelUpdate signal,
+            SentinelObservation signal,
             SentinelPrimaryDetector before,
             SentinelPrimaryDetector after) {
         note(before, after);

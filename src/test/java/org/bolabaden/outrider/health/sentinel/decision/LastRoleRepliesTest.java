@@ -19,12 +19,12 @@ class LastRoleRepliesTest {
         return START.plusNanos(Math.round(seconds * 1e9));
     }
 
-    private static SentinelUpdate tick(double seconds) {
-        return new SentinelUpdate.Ticked(at(seconds));
+    private static SentinelObservation tick(double seconds) {
+        return new SentinelObservation.Ticked(at(seconds));
     }
 
     private static LastRoleReplies answered(LastRoleReplies roles, Endpoint backend, double asked, double now) {
-        return roles.after(new SentinelUpdate.Answered(at(now), backend, new RedisRole.Master(), at(asked)));
+        return roles.after(new SentinelObservation.Answered(at(now), backend, new RedisRole.Master(), at(asked)));
     }
 
     private static LastRoleReplies known() {
@@ -93,9 +93,9 @@ class LastRoleRepliesTest {
     @Test
     void anAnswerToAnEarlierQuestionDoesNotOvertakeALaterOne() {
         LastRoleReplies late =
-                known().after(new SentinelUpdate.Answered(at(1), A, new RedisRole.Replica(B, true), at(-1)));
+                known().after(new SentinelObservation.Answered(at(1), A, new RedisRole.Replica(B, true), at(-1)));
         LastRoleReplies ofTheFuture =
-                known().after(new SentinelUpdate.Answered(at(1), A, new RedisRole.Replica(B, true), at(1.001)));
+                known().after(new SentinelObservation.Answered(at(1), A, new RedisRole.Replica(B, true), at(1.001)));
 
         assertThat(late.last(A)).contains(new RedisRole.Master());
         assertThat(ofTheFuture.last(A)).contains(new RedisRole.Master());

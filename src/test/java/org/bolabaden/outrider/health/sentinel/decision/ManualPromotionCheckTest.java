@@ -94,7 +94,7 @@ class ManualPromotionCheckTest {
         assertThat(told.getFirst().toString()).contains("lacks what was written", "outrider forget-primary redis-main");
         assertThat(scene.follower()
                         .forgetting()
-                        .next(new SentinelUpdate.Ticked(scene.now()))
+                        .next(new SentinelObservation.Ticked(scene.now()))
                         .offeredAt())
                 .contains(OLD);
     }

@@ -38,7 +38,7 @@ class RoleCommandPrimaryDetectorTest {
     private Instant now = START;
 
     private void says(Endpoint backend, RedisRole role) {
-        election = election.next(new SentinelUpdate.Answered(now, backend, role, now));
+        election = election.next(new SentinelObservation.Answered(now, backend, role, now));
     }
 
     private void master(Endpoint backend) {
@@ -59,7 +59,7 @@ class RoleCommandPrimaryDetectorTest {
 
     private void clockSet(Duration step) {
         now = now.plus(step);
-        election = election.next(new SentinelUpdate.Ticked(now));
+        election = election.next(new SentinelObservation.Ticked(now));
     }
 
     private Optional<Endpoint> offered() {
@@ -187,7 +187,7 @@ class RoleCommandPrimaryDetectorTest {
         later(Duration.ofMillis(100));
         master(B);
         master(A);
-        election = election.next(new SentinelUpdate.Answered(now, A, new RedisRole.Replica(B, true), early));
+        election = election.next(new SentinelObservation.Answered(now, A, new RedisRole.Replica(B, true), early));
 
         assertThat(offered()).contains(A);
     }

@@ -52,7 +52,7 @@ final class SentinelLink {
         if (connected.isPresent() && (dead || world.now() - answered > WATCHDOG)) {
             SentinelId id = connected.get();
             drop();
-            outrider.step(new SentinelUpdate.Lost(outrider.at(), id, address));
+            outrider.step(new SentinelObservation.Lost(outrider.at(), id, address));
         }
         if (world.now() - asked >= period) {
             ask();
@@ -77,8 +77,8 @@ final class SentinelLink {
         if (mine == generation) {
             answered = world.now();
             connected = Optional.of(answer.id());
-            outrider.step(
-                    new SentinelUpdate.Viewed(outrider.at(), answer.id(), address, answer.view(), answer.others()));
+            outrider.step(new SentinelObservation.Viewed(
+                    outrider.at(), answer.id(), address, answer.view(), answer.others()));
         }
     }
 
@@ -96,7 +96,7 @@ final class SentinelLink {
         if (mine != generation || connected.isEmpty()) {
             return;
         }
-        outrider.step(new SentinelUpdate.Heard(outrider.at(), connected.get(), address, event));
+        outrider.step(new SentinelObservation.Heard(outrider.at(), connected.get(), address, event));
         if (world.now() - asked > AT_ONCE) {
             ask();
         }

@@ -30,7 +30,7 @@ class SentinelQuorumTest {
     }
 
     private static Sentinel at(Endpoint address, Map<SentinelId, Endpoint> others) {
-        return Sentinel.first(new SentinelUpdate.Viewed(Instant.EPOCH, sentinel(1), address, VIEW, others));
+        return Sentinel.first(new SentinelObservation.Viewed(Instant.EPOCH, sentinel(1), address, VIEW, others));
     }
 
     private static Map<SentinelId, Sentinel> heard(int count, int... numbers) {
@@ -143,7 +143,7 @@ class SentinelQuorumTest {
         scene.says(1, ALIAS, FailoverFixture.NEW, 2, others(1, 3));
         assertThat(scene.follower().heard().get(sentinel(1)).view().address()).isEqualTo(OLD);
 
-        scene.then(new SentinelUpdate.Lost(scene.now(), sentinel(1), ALIAS));
+        scene.then(new SentinelObservation.Lost(scene.now(), sentinel(1), ALIAS));
         assertThat(scene.follower().heard()).containsKey(sentinel(1));
     }
 
@@ -154,7 +154,7 @@ class SentinelQuorumTest {
                 .master(FailoverFixture.NEW)
                 .says(3, FailoverFixture.NEW, 9, Map.of(sentinel(1), rogue, sentinel(2), place(2)))
                 .says(1, rogue, FailoverFixture.NEW, 9, Map.of());
-        scene.then(new SentinelUpdate.Heard(scene.now(), sentinel(1), rogue, new SentinelEvent.Tilt(true)));
+        scene.then(new SentinelObservation.Heard(scene.now(), sentinel(1), rogue, new SentinelEvent.Tilt(true)));
 
         assertThat(scene.offered()).contains(OLD);
         assertThat(scene.follower().heard().get(sentinel(1)).tilt()).isEmpty();
@@ -169,7 +169,7 @@ class SentinelQuorumTest {
                 new SentinelEvent.NewEpoch(new Epoch(2)),
                 new SentinelEvent.TryFailover(FailoverFixture.MASTER),
                 new SentinelEvent.SelectedReplica(FailoverFixture.MASTER, FailoverFixture.OTHER))) {
-            scene.then(new SentinelUpdate.Heard(scene.now(), sentinel(1), rogue, event));
+            scene.then(new SentinelObservation.Heard(scene.now(), sentinel(1), rogue, event));
         }
 
         assertThat(scene.master(FailoverFixture.OTHER).offered()).contains(OLD);

@@ -19,7 +19,7 @@ final class SimulatedOutrider {
     interface Witness {
         void stepped(
                 SimulatedOutrider outrider,
-                SentinelUpdate signal,
+                SentinelObservation signal,
                 SentinelPrimaryDetector before,
                 SentinelPrimaryDetector after);
     }
@@ -112,11 +112,11 @@ final class SimulatedOutrider {
         links.forEach(link -> link.published(sentinel, event));
     }
 
-    void step(SentinelUpdate signal) {
+    void step(SentinelObservation signal) {
         SentinelPrimaryDetector before = follower;
         follower = follower.next(signal, election);
         witness.stepped(this, signal, before, follower);
-        if (signal instanceof SentinelUpdate.Viewed seen) {
+        if (signal instanceof SentinelObservation.Viewed seen) {
             seen.others().forEach(this::discover);
         }
     }
@@ -142,7 +142,7 @@ final class SimulatedOutrider {
                 });
         if (world.now() >= nextTick) {
             nextTick = world.now() + PERIOD;
-            step(new SentinelUpdate.Ticked(at()));
+            step(new SentinelObservation.Ticked(at()));
         }
     }
 
@@ -160,7 +160,7 @@ final class SimulatedOutrider {
                 world.wires().send(there, node(), () -> {
                     if (life == mine) {
                         answered[redis.id] = asking;
-                        step(new SentinelUpdate.Answered(at(), World.redisAt(redis.id), role, when));
+                        step(new SentinelObservation.Answered(at(), World.redisAt(redis.id), role, when));
                     }
                 });
             }

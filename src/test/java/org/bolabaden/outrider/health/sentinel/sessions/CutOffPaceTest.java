@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.health.sentinel.decision.FailoverFixture;
-import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelObservation;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
@@ -58,7 +58,8 @@ class CutOffPaceTest {
     @Test
     void aNodeThatLosesASentinelAsksOftenAndNoticesALaterCut() {
         Node node = new Node(2, List.of(1, 2, 3));
-        node.scene.then(new SentinelUpdate.Lost(node.scene.now(), FailoverFixture.sentinel(2), node.places.get(1)));
+        node.scene.then(
+                new SentinelObservation.Lost(node.scene.now(), FailoverFixture.sentinel(2), node.places.get(1)));
         node.run(2_000, Set.of(1, 3), true);
         assertThat(node.scene.offered()).contains(OLD);
 

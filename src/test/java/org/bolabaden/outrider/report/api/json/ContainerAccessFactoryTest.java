@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.settings.TcpBindAddresses;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -19,7 +19,11 @@ import org.junit.jupiter.api.Test;
 /** The lines with which a container reaches a tcp service, and what keeps them from working. */
 class ContainerAccessFactoryTest {
     private static final Service DB = Service.ofContainers(
-            new ServiceName("db"), ServicesYamlSection.TCP, OptionalInt.of(5432), List.of(), ReplicaMode.UNSAID);
+            new ServiceName("db"),
+            ServicesYamlSection.TCP,
+            OptionalInt.of(5432),
+            List.of(),
+            ReplicaTrafficPolicy.UNSAID);
 
     private static ContainerAccess access(List<String> bound, Cause... causes) {
         return new ContainerAccessFactory(

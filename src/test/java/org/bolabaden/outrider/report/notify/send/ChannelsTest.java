@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.report.notify.Message;
-import org.bolabaden.outrider.report.notify.MessageLine;
+import org.bolabaden.outrider.report.notify.NotificationLine;
+import org.bolabaden.outrider.report.notify.NotificationMessage;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.bolabaden.outrider.support.process.RunningServer;
@@ -45,13 +45,14 @@ class ChannelsTest {
         vertx.close();
     }
 
-    private static Message message(MessageLine.Kind kind, Event.Level level, String event, int backends) {
+    private static NotificationMessage message(
+            NotificationLine.Kind kind, Event.Level level, String event, int backends) {
         Instant now = Instant.now();
-        return new Message(
+        return new NotificationMessage(
                 "node1",
                 now,
                 IntStream.range(0, backends)
-                        .mapToObj(i -> new MessageLine(
+                        .mapToObj(i -> new NotificationLine(
                                 kind,
                                 level,
                                 event,
@@ -68,11 +69,11 @@ class ChannelsTest {
                 false);
     }
 
-    private DeliveryOutcome deliver(String written, Message message) throws Exception {
+    private DeliveryOutcome deliver(String written, NotificationMessage message) throws Exception {
         Files.writeString(directory.resolve("token"), "123:sEcReT\n");
         Files.writeString(
                 directory.resolve("watcher.yaml"), "notify: [{" + written.replace("URL", server.url("")) + "}]\n");
-        return new MessageSender(vertx)
+        return new NotificationSender(vertx)
                 .deliver(
                         message,
                         new ConfigurationDirectory(directory, Map.of())
@@ -82,7 +83,7 @@ class ChannelsTest {
     }
 
     private DeliveryOutcome deliver(String written) throws Exception {
-        return deliver(written, message(MessageLine.Kind.BAD, Event.Level.WARN, "backend_down", 1_000));
+        return deliver(written, message(NotificationLine.Kind.BAD, Event.Level.WARN, "backend_down", 1_000));
     }
 
     @ParameterizedTest
@@ -147,14 +148,14 @@ class ChannelsTest {
                 "--storage.path=.",
                 "--cluster.listen-address=",
                 "--web.listen-address=127.0.0.1:" + port)) {
-            deliver(written, message(MessageLine.Kind.BAD, Event.Level.WARN, "backend_held", 2));
+            deliver(written, message(NotificationLine.Kind.BAD, Event.Level.WARN, "backend_held", 2));
             assertThat(firing(port)).containsExactlyInAnyOrder("node0:80", "node1:80");
 
-            deliver(written, message(MessageLine.Kind.BAD, Event.Level.ERROR, "backend_down", 1));
-            deliver(written, message(MessageLine.Kind.OVER, Event.Level.ERROR, "backend_down", 1));
+            deliver(written, message(NotificationLine.Kind.BAD, Event.Level.ERROR, "backend_down", 1));
+            deliver(written, message(NotificationLine.Kind.OVER, Event.Level.ERROR, "backend_down", 1));
 
             assertThat(firing(port)).containsExactly("node1:80");
-            assertThat(deliver(written, Message.test("node1", Instant.now())))
+            assertThat(deliver(written, NotificationMessage.test("node1", Instant.now())))
                     .isInstanceOf(DeliveryOutcome.Delivered.class);
         }
     }
@@ -176,7 +177,7 @@ class ChannelsTest {
                 own.certificate().toString(),
                 own.key().toString())) {
             Files.writeString(directory.resolve("password"), "s3cret-of-mail");
-            assertThat(deliver(written, message(MessageLine.Kind.BAD, Event.Level.WARN, "backend_down", 2)))
+            assertThat(deliver(written, message(NotificationLine.Kind.BAD, Event.Level.WARN, "backend_down", 2)))
                     .isInstanceOf(DeliveryOutcome.Delivered.class);
             assertThat(mail.log()).contains("@all\\r\\n").doesNotContain("\\r\\r", "was sent a token");
 

@@ -44,9 +44,11 @@ public final class HostileReceivers {
         VertxHttpClient.Answer answer =
                 new VertxHttpClient.Answer(status, body.lines().findFirst(), body);
         return switch (HttpPost.judge(answer)) {
-            case DeliveryOutcome.Delivered taken -> Reading.taken().telling(MessageSender.told(taken.words(), secrets));
+            case DeliveryOutcome.Delivered taken ->
+                Reading.taken().telling(NotificationSender.told(taken.words(), secrets));
             case DeliveryOutcome.PartlyDelivered partly -> Reading.taken().telling(partly.words());
-            case DeliveryOutcome.Failed failed -> Reading.refused(List.of(MessageSender.told(failed.words(), secrets)));
+            case DeliveryOutcome.Failed failed ->
+                Reading.refused(List.of(NotificationSender.told(failed.words(), secrets)));
         };
     }
 }

@@ -55,7 +55,7 @@ class NotificationDispatcherTest {
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final NotificationDispatcher notifications = new NotificationDispatcher(
             "node1",
-            new MessageSender(vertx),
+            new NotificationSender(vertx),
             Clock.systemUTC(),
             events,
             new DeliveryCounts(meters),

@@ -172,7 +172,7 @@ public final class AcmeOrder {
             }
             Thread.sleep(pause);
             resource.fetch();
-            pause = TimeComparisons.least(LONGEST_PAUSE, open.retryAfter().orElse(pause.multipliedBy(2)));
+            pause = TimeMinMax.least(LONGEST_PAUSE, open.retryAfter().orElse(pause.multipliedBy(2)));
         }
     }
 }

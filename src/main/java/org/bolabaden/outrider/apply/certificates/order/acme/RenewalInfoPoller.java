@@ -98,11 +98,10 @@ public final class RenewalInfoPoller {
         try {
             AcmeClient.Suggestion said = authority.suggestion(id.get());
             said.window().ifPresent(window -> windows.put(certificate.facts().fingerprint(), window));
-            return TimeComparisons.greatest(
-                    MIN_PAUSE, TimeComparisons.least(said.askAgain().orElse(USUAL_PAUSE), LONGEST_PAUSE));
+            return TimeMinMax.greatest(
+                    MIN_PAUSE, TimeMinMax.least(said.askAgain().orElse(USUAL_PAUSE), LONGEST_PAUSE));
         } catch (OrderException unanswered) {
-            return TimeComparisons.greatest(
-                    AFTER_FAILURE, TimeComparisons.least(unanswered.retryAfter(), LONGEST_PAUSE));
+            return TimeMinMax.greatest(AFTER_FAILURE, TimeMinMax.least(unanswered.retryAfter(), LONGEST_PAUSE));
         }
     }
 }

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.config.registry.load.checks;
 
 import java.util.List;
-import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 
@@ -25,8 +25,8 @@ public interface CheckKind {
     }
 
     /** Reports values that are valid individually but not together. Inherited values have already been merged in. */
-    default void verify(DecodedValueLookup own, ErrorCollector mistakes) {}
+    default void verify(DecodedValuesByKey own, ErrorCollector mistakes) {}
 
     /** Builds the check, and fills in the remaining defaults. */
-    Check build(Check.Common common, DecodedValueLookup own);
+    HealthCheckDefinition build(HealthCheckDefinition.Common common, DecodedValuesByKey own);
 }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedValueSchema;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
+import org.bolabaden.outrider.config.registry.load.common.RestrictedFileHostOrCommandSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
@@ -34,7 +34,7 @@ public final class CheckSchema {
             "The timeout for the whole check, including the DNS lookup. Default: health_checks.timeout.");
     static final Key<String> ADDRESS = Key.optional(
             "address",
-            PermissionCheckedValueSchema.host(ScalarSchemas.HOST),
+            RestrictedFileHostOrCommandSchema.host(ScalarSchemas.HOST),
             "The host to check, if not the one that gets the traffic.");
     static final Key<Integer> PORT =
             Key.optional("port", ScalarSchemas.PORT, "The port to check, if not the one that gets the traffic.");
@@ -83,17 +83,18 @@ public final class CheckSchema {
         if (fields.has(ALL) && fields.has(ANY)) {
             fields.error("has both 'all' and 'any', expected one of them");
         }
-        return parts(fields, ALL, Check.Several.Mode.ALL).or(() -> parts(fields, ANY, Check.Several.Mode.ANY));
+        return parts(fields, ALL, HealthCheckDefinition.Several.Mode.ALL)
+                .or(() -> parts(fields, ANY, HealthCheckDefinition.Several.Mode.ANY));
     }
 
     private static Optional<DeclaredHealthCheck.Parts> parts(
-            DecodedMapping fields, Key<List<DeclaredHealthCheck>> key, Check.Several.Mode mode) {
+            DecodedMapping fields, Key<List<DeclaredHealthCheck>> key, HealthCheckDefinition.Several.Mode mode) {
         List<DeclaredHealthCheck> written = fields.list(key);
-        if (written.size() > Check.Several.MAX) {
-            fields.error(key, "too many checks, expected at most " + Check.Several.MAX);
+        if (written.size() > HealthCheckDefinition.Several.MAX) {
+            fields.error(key, "too many checks, expected at most " + HealthCheckDefinition.Several.MAX);
         }
         List<DeclaredHealthCheck> parts =
-                written.stream().limit(Check.Several.MAX).toList();
+                written.stream().limit(HealthCheckDefinition.Several.MAX).toList();
         return parts.isEmpty() ? Optional.empty() : Optional.of(new DeclaredHealthCheck.Parts(mode, parts));
     }
 }

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.config.registry.load.checks;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
@@ -17,9 +17,9 @@ import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
  * @param written the keys that are written at this level
  * @param parts the checks that it combines; empty for a single check
  */
-public record DeclaredHealthCheck(Optional<CheckKind> kind, DecodedValueLookup written, Optional<Parts> parts) {
+public record DeclaredHealthCheck(Optional<CheckKind> kind, DecodedValuesByKey written, Optional<Parts> parts) {
     public static final DeclaredHealthCheck NOTHING =
-            new DeclaredHealthCheck(Optional.empty(), DecodedValueLookup.NONE, Optional.empty());
+            new DeclaredHealthCheck(Optional.empty(), DecodedValuesByKey.NONE, Optional.empty());
 
     /**
      * The checks that are combined under {@code all:} or {@code any:}.
@@ -27,7 +27,7 @@ public record DeclaredHealthCheck(Optional<CheckKind> kind, DecodedValueLookup w
      * @param mode how many must pass
      * @param checks 1 to 16 checks, each of which inherits from the enclosing check
      */
-    public record Parts(Check.Several.Mode mode, List<DeclaredHealthCheck> checks) {}
+    public record Parts(HealthCheckDefinition.Several.Mode mode, List<DeclaredHealthCheck> checks) {}
 
     /**
      * Returns this level overridden by a more specific one. A change of type drops the keys of the old type, and
@@ -69,10 +69,10 @@ public record DeclaredHealthCheck(Optional<CheckKind> kind, DecodedValueLookup w
      * @param serviceName the name of the service, where a missing key is reported
      * @param addressOf maps a node's name to its address, and any other host to itself
      */
-    public Check resolve(
+    public HealthCheckDefinition resolve(
             CheckKind actual,
             ValueWithPosition<?> serviceName,
-            Check.Schedule defaultSchedule,
+            HealthCheckDefinition.Schedule defaultSchedule,
             UnaryOperator<String> addressOf,
             ErrorCollector mistakes) {
         actual.verify(written, mistakes);
@@ -86,9 +86,10 @@ public record DeclaredHealthCheck(Optional<CheckKind> kind, DecodedValueLookup w
     }
 
     /** Returns the settings that every kind of check has. */
-    public Check.Common common(Check.Schedule defaultSchedule, UnaryOperator<String> addressOf) {
-        return new Check.Common(
-                new Check.Schedule(
+    public HealthCheckDefinition.Common common(
+            HealthCheckDefinition.Schedule defaultSchedule, UnaryOperator<String> addressOf) {
+        return new HealthCheckDefinition.Common(
+                new HealthCheckDefinition.Schedule(
                         written.get(CheckSchema.INTERVAL).orElse(defaultSchedule.interval()),
                         written.get(CheckSchema.TIMEOUT).orElse(defaultSchedule.timeout())),
                 written.get(CheckSchema.ADDRESS).map(addressOf),

@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.config.registry.load.checks;
 
 import java.util.List;
-import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.checks.Check.Dns.RecordType;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition.Dns.RecordType;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.support.names.HostName;
@@ -29,9 +29,11 @@ final class DnsCheckSchema implements CheckKind {
             "answer",
             ScalarSchemas.matching("an answer", "an address, a name or a text of 1 to 255 characters", "[ -~]{1,255}"),
             "The value that one of the records must have (A, AAAA, CNAME, NS, PTR, TXT). Default: any.");
-    private static final Key<Check.Dns.Transport> TRANSPORT = Key.optional(
-                    "transport", ScalarSchemas.word("a transport", Check.Dns.Transport.class), "Ask over UDP or TCP.")
-            .byDefault(Check.Dns.Transport.UDP, "udp");
+    private static final Key<HealthCheckDefinition.Dns.Transport> TRANSPORT = Key.optional(
+                    "transport",
+                    ScalarSchemas.word("a transport", HealthCheckDefinition.Dns.Transport.class),
+                    "Ask over UDP or TCP.")
+            .byDefault(HealthCheckDefinition.Dns.Transport.UDP, "udp");
     // A placeholder for a missing query. The mistake was reported, so this registry never takes effect.
     private static final String MISSING = ".";
 
@@ -51,7 +53,7 @@ final class DnsCheckSchema implements CheckKind {
     }
 
     @Override
-    public void verify(DecodedValueLookup own, ErrorCollector mistakes) {
+    public void verify(DecodedValuesByKey own, ErrorCollector mistakes) {
         RecordType record = own.value(RECORD);
         own.located(ANSWER)
                 .filter(answer -> !fits(answer.value(), record))
@@ -76,8 +78,8 @@ final class DnsCheckSchema implements CheckKind {
     }
 
     @Override
-    public Check build(Check.Common common, DecodedValueLookup own) {
-        return new Check.Dns(
+    public HealthCheckDefinition build(HealthCheckDefinition.Common common, DecodedValuesByKey own) {
+        return new HealthCheckDefinition.Dns(
                 common, own.get(QUERY).orElse(MISSING), own.value(RECORD), own.get(ANSWER), own.value(TRANSPORT));
     }
 }

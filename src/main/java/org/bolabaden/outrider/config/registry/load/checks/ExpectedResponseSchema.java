@@ -4,15 +4,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
 import org.bolabaden.outrider.config.registry.checks.ExpectedHeaderValue;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.Regex;
 import org.bolabaden.outrider.config.registry.checks.TcpExpectation;
 import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.InheritableSetting;
 import org.bolabaden.outrider.config.registry.yaml.Key;
@@ -20,8 +20,8 @@ import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
-import org.bolabaden.outrider.config.registry.yaml.Yaml;
 import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
+import org.bolabaden.outrider.config.registry.yaml.YamlNode;
 
 /** Describes {@code expect:}, which is a mapping for checks over HTTP and a text for those over TCP. */
 final class ExpectedResponseSchema {
@@ -63,13 +63,13 @@ final class ExpectedResponseSchema {
      * @param http the keys of the mapping; empty if the value does not fit an HTTP check
      * @param tcp the expected text; empty if the value does not fit a TCP check
      */
-    record Expected(Optional<DecodedValueLookup> http, Optional<TcpExpectation> tcp) implements InheritableSetting {
+    record Expected(Optional<DecodedValuesByKey> http, Optional<TcpExpectation> tcp) implements InheritableSetting {
         @Override
         public Object over(Object far) {
             return far instanceof Expected other
                     ? new Expected(
                             http.map(near -> other.http
-                                            .orElse(DecodedValueLookup.NONE)
+                                            .orElse(DecodedValuesByKey.NONE)
                                             .under(near))
                                     .or(other::http),
                             tcp.or(other::tcp))
@@ -94,8 +94,8 @@ final class ExpectedResponseSchema {
     /** Accepts a mapping, a single value, or for HTTP a list of status codes. */
     private static final Schema<Expected> ANY = new Schema<>() {
         @Override
-        public Optional<Expected> decode(Yaml value, YamlDecodeCursor where) {
-            return value instanceof Yaml.Sequence
+        public Optional<Expected> decode(YamlNode value, YamlDecodeCursor where) {
+            return value instanceof YamlNode.Sequence
                     ? CODES.located().decode(value, where).map(codes -> status(codes, Optional.empty()))
                     : EITHER.decode(value, where);
         }
@@ -122,7 +122,7 @@ final class ExpectedResponseSchema {
     private ExpectedResponseSchema() {}
 
     private static Expected status(ValueWithPosition<HttpStatusRanges> codes, Optional<TcpExpectation> text) {
-        return new Expected(Optional.of(DecodedValueLookup.of(STATUS, codes)), text);
+        return new Expected(Optional.of(DecodedValuesByKey.of(STATUS, codes)), text);
     }
 
     /** If the expected text also parses as status codes, adds those for an HTTP check. */
@@ -145,9 +145,9 @@ final class ExpectedResponseSchema {
      *
      * @param usual the status codes that pass if none are configured
      */
-    static Check.Http.Expectation overHttp(DecodedValueLookup check, HttpStatusRanges usual) {
-        DecodedValueLookup expected = check.get(KEY).flatMap(Expected::http).orElse(DecodedValueLookup.NONE);
-        return new Check.Http.Expectation(
+    static HealthCheckDefinition.Http.Expectation overHttp(DecodedValuesByKey check, HttpStatusRanges usual) {
+        DecodedValuesByKey expected = check.get(KEY).flatMap(Expected::http).orElse(DecodedValuesByKey.NONE);
+        return new HealthCheckDefinition.Http.Expectation(
                 expected.get(STATUS).orElse(usual),
                 expected.get(BODY),
                 expected.get(BODY_REGEX),

@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.config.registry.load.checks;
 
 import java.util.List;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 
 /** Describes the keys of a gRPC check. */
@@ -28,7 +28,8 @@ final class GrpcCheckSchema implements CheckKind {
     }
 
     @Override
-    public Check build(Check.Common common, DecodedValueLookup own) {
-        return new Check.Grpc(common, own.value(SERVICE), own.get(HttpCheckSchema.HOST), own.get(TlsOptionsSchema.TLS));
+    public HealthCheckDefinition build(HealthCheckDefinition.Common common, DecodedValuesByKey own) {
+        return new HealthCheckDefinition.Grpc(
+                common, own.value(SERVICE), own.get(HttpCheckSchema.HOST), own.get(TlsOptionsSchema.TLS));
     }
 }

@@ -3,12 +3,12 @@ package org.bolabaden.outrider.config.registry.load.checks;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 
 /** Describes the keys of an HTTP check. */
@@ -60,12 +60,12 @@ final class HttpCheckSchema implements CheckKind {
     }
 
     @Override
-    public Check build(Check.Common common, DecodedValueLookup own) {
+    public HealthCheckDefinition build(HealthCheckDefinition.Common common, DecodedValuesByKey own) {
         boolean isWritten = Stream.of(PATH, METHOD, HEADERS, FOLLOW, ExpectedResponseSchema.KEY)
                 .anyMatch(own::has);
-        return new Check.Http(
+        return new HealthCheckDefinition.Http(
                 common,
-                new Check.Http.Request(
+                new HealthCheckDefinition.Http.Request(
                         own.value(METHOD),
                         own.value(PATH),
                         own.get(HOST),

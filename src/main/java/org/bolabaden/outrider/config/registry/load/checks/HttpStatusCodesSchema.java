@@ -11,9 +11,9 @@ import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
-import org.bolabaden.outrider.config.registry.yaml.Yaml;
-import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
 import org.bolabaden.outrider.config.registry.yaml.YamlDecodeCursor;
+import org.bolabaden.outrider.config.registry.yaml.YamlNode;
+import org.bolabaden.outrider.config.registry.yaml.YamlNode.Scalar;
 
 /** Status codes: one ({@code 200}), a text of codes and ranges ({@code "200,301-308"}), or a list of both. */
 final class HttpStatusCodesSchema implements Schema<HttpStatusRanges> {
@@ -34,8 +34,8 @@ final class HttpStatusCodesSchema implements Schema<HttpStatusRanges> {
     private static final ListSchema<HttpStatusRanges> SEVERAL = new ListSchema<>(ONE, 1, WORDS);
 
     @Override
-    public Optional<HttpStatusRanges> decode(Yaml value, YamlDecodeCursor where) {
-        if (!(value instanceof Yaml.Sequence)) {
+    public Optional<HttpStatusRanges> decode(YamlNode value, YamlDecodeCursor where) {
+        if (!(value instanceof YamlNode.Sequence)) {
             return ONE.decode(value, where);
         }
         List<HttpStatusRanges.Range> all = new ArrayList<>();

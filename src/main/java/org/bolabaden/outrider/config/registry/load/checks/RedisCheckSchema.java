@@ -3,10 +3,10 @@ package org.bolabaden.outrider.config.registry.load.checks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
@@ -17,10 +17,12 @@ public final class RedisCheckSchema implements CheckKind {
     public static final ScalarSchema<String> USER_NAME =
             ScalarSchemas.matching("a user's name", "1 to 128 visible characters", "[\\x21-\\x7e]{1,128}");
     public static final ScalarSchema<Duration> LAG = ScalarSchemas.duration("1s", "1d");
-    private static final Key<Check.Redis.Role> ROLE = Key.optional(
+    private static final Key<HealthCheckDefinition.Redis.Role> ROLE = Key.optional(
             "role",
             ScalarSchemas.word(
-                    "a role", List.of(Check.Redis.Role.PRIMARY, Check.Redis.Role.REPLICA), Check.Redis.Role::word),
+                    "a role",
+                    List.of(HealthCheckDefinition.Redis.Role.PRIMARY, HealthCheckDefinition.Redis.Role.REPLICA),
+                    HealthCheckDefinition.Redis.Role::word),
             "The required Redis role. A replica's link to its primary must be up. Default: either.");
     private static final Key<Duration> MAX_LAG =
             Key.optional("max_lag", LAG, "The maximum time since a replica last heard from its primary.");
@@ -40,7 +42,7 @@ public final class RedisCheckSchema implements CheckKind {
     }
 
     @Override
-    public void verify(DecodedValueLookup own, ErrorCollector mistakes) {
+    public void verify(DecodedValuesByKey own, ErrorCollector mistakes) {
         if (own.get(PASSWORD_FILE).isEmpty()) {
             own.located(USER)
                     .ifPresent(
@@ -49,8 +51,8 @@ public final class RedisCheckSchema implements CheckKind {
     }
 
     @Override
-    public Check build(Check.Common common, DecodedValueLookup own) {
-        return new Check.Redis(
+    public HealthCheckDefinition build(HealthCheckDefinition.Common common, DecodedValuesByKey own) {
+        return new HealthCheckDefinition.Redis(
                 common,
                 own.get(ROLE),
                 own.get(MAX_LAG),

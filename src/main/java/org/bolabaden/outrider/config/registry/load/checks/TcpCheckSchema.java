@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.config.registry.load.checks;
 
 import java.util.List;
-import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 
@@ -38,8 +38,8 @@ final class TcpCheckSchema implements CheckKind {
     }
 
     @Override
-    public Check build(Check.Common common, DecodedValueLookup own) {
-        return new Check.Tcp(
+    public HealthCheckDefinition build(HealthCheckDefinition.Common common, DecodedValuesByKey own) {
+        return new HealthCheckDefinition.Tcp(
                 common,
                 own.get(SEND),
                 own.get(ExpectedResponseSchema.KEY).flatMap(ExpectedResponseSchema.Expected::tcp),

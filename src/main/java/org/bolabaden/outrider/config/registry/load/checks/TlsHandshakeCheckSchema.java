@@ -2,9 +2,9 @@ package org.bolabaden.outrider.config.registry.load.checks;
 
 import java.time.Duration;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 
@@ -27,14 +27,14 @@ final class TlsHandshakeCheckSchema implements CheckKind {
     }
 
     @Override
-    public void verify(DecodedValueLookup own, ErrorCollector mistakes) {
+    public void verify(DecodedValuesByKey own, ErrorCollector mistakes) {
         own.located(TlsOptionsSchema.TLS)
                 .filter(tls -> !tls.value().wanted())
                 .ifPresent(off -> mistakes.add(off, "a check of type tls needs TLS, expected true or TLS settings"));
     }
 
     @Override
-    public Check build(Check.Common common, DecodedValueLookup own) {
-        return new Check.Tls(common, own.value(MIN_VALIDITY), own.get(TlsOptionsSchema.TLS));
+    public HealthCheckDefinition build(HealthCheckDefinition.Common common, DecodedValuesByKey own) {
+        return new HealthCheckDefinition.Tls(common, own.value(MIN_VALIDITY), own.get(TlsOptionsSchema.TLS));
     }
 }

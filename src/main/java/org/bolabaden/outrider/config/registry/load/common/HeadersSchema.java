@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.checks.Regex;
 import org.bolabaden.outrider.config.registry.yaml.DictionarySchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
-import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
+import org.bolabaden.outrider.config.registry.yaml.YamlNode.Scalar;
 
 /** Describes mappings in a check's request and expectation whose keys the user chooses. */
 public final class HeadersSchema {

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import org.bolabaden.outrider.config.registry.yaml.ErrorHints;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
-import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
+import org.bolabaden.outrider.config.registry.yaml.YamlNode.Scalar;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 

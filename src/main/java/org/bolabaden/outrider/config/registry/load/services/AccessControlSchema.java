@@ -12,11 +12,11 @@ import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
-import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedValueSchema;
+import org.bolabaden.outrider.config.registry.load.common.RestrictedFileHostOrCommandSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.common.UrlSchemas;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
@@ -56,7 +56,7 @@ public final class AccessControlSchema {
             "The headers of the auth server's response that the backend gets, such as Remote-User.");
     static final Key<Site.ForwardAuth> FORWARD_AUTH = Key.optional(
             "forward_auth",
-            new PermissionCheckedValueSchema<>(
+            new RestrictedFileHostOrCommandSchema<>(
                     new ScalarOrMappingSchema<>(
                             ASKED.map(url -> new Site.ForwardAuth(url, List.of())),
                             FixedKeyMappingSchema.of(
@@ -86,7 +86,7 @@ public final class AccessControlSchema {
      *
      * @param lookup replaces node names, which the proxies may be unable to resolve, with their addresses
      */
-    static Site.Access of(DecodedValueLookup keys, NodeLookup lookup) {
+    static Site.Access of(DecodedValuesByKey keys, NodeLookup lookup) {
         return new Site.Access(
                 keys.list(ALLOW),
                 keys.get(BASIC_AUTH),

@@ -7,12 +7,12 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.BackendProtocol;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
-import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedValueSchema;
+import org.bolabaden.outrider.config.registry.load.common.RestrictedFileHostOrCommandSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
@@ -49,7 +49,7 @@ final class BackendProtocolSchema {
 
     private static final Key<Path> CA = Key.optional(
             "ca",
-            PermissionCheckedValueSchema.file(FilePathSchemas.PLAIN_FORM),
+            RestrictedFileHostOrCommandSchema.file(FilePathSchemas.PLAIN_FORM),
             "PEM file with the CAs to trust, instead of the system's.");
     private static final Key<String> SERVER_NAME = Key.optional(
             "server_name",
@@ -57,7 +57,7 @@ final class BackendProtocolSchema {
             "The server name to send (SNI) and verify, instead of the" + " URL's host.");
     private static final Key<Boolean> VERIFY =
             ScalarSchemas.flag("verify", true, "If false, any certificate is accepted.");
-    static final Key<DecodedValueLookup> TLS = Key.optional(
+    static final Key<DecodedValuesByKey> TLS = Key.optional(
             "tls",
             FixedKeyMappingSchema.of("a mapping with ca or server_name", List.of(CA, SERVER_NAME, VERIFY), fields -> {
                 if (!fields.value(VERIFY)) {
@@ -70,15 +70,16 @@ final class BackendProtocolSchema {
     private BackendProtocolSchema() {}
 
     /** Returns the protocol for a service's backends. What is not configured is taken from the service's check. */
-    static BackendProtocol of(DecodedServiceEntry service, Check check) {
-        DecodedValueLookup keys = service.keys();
+    static BackendProtocol of(DecodedServiceEntry service, HealthCheckDefinition check) {
+        DecodedValuesByKey keys = service.keys();
         Optional<Protocol> written = keys.get(PROTOCOL);
         BackendProtocol wire = new BackendProtocol(
                 written.map(Protocol::isTls)
                         .orElseGet(() -> checkedByTls(service, check).isPresent()),
-                keys.get(TLS).orElse(DecodedValueLookup.NONE).value(VERIFY),
+                keys.get(TLS).orElse(DecodedValuesByKey.NONE).value(VERIFY),
                 written.map(Protocol::isHttp2)
-                        .orElseGet(() -> checksOfTrafficPort(service, check).anyMatch(Check::speaksHttp2)),
+                        .orElseGet(
+                                () -> checksOfTrafficPort(service, check).anyMatch(HealthCheckDefinition::speaksHttp2)),
                 keys.get(SEND_PROXY).orElse(0),
                 keys.list(SiteSchema.HOSTS).stream().findFirst().map(host -> HostPattern.sample(host.value())));
         return wire.equals(BackendProtocol.PLAIN) ? BackendProtocol.PLAIN : wire;
@@ -88,24 +89,26 @@ final class BackendProtocolSchema {
      * Returns how the backends' certificates are verified: as configured, else as the check does, else by the name that
      * clients ask for.
      */
-    static UpstreamTls tls(DecodedServiceEntry service, Check check, BackendProtocol wire) {
-        DecodedValueLookup written = service.keys().get(TLS).orElse(DecodedValueLookup.NONE);
+    static UpstreamTls tls(DecodedServiceEntry service, HealthCheckDefinition check, BackendProtocol wire) {
+        DecodedValuesByKey written = service.keys().get(TLS).orElse(DecodedValuesByKey.NONE);
         boolean direct = wire.tls()
                 && service.keys().list(ServiceSchema.BACKENDS).stream()
                         .allMatch(backend -> backend.value().url().isEmpty());
-        Optional<Check> checked = direct ? checkedByTls(service, check) : Optional.empty();
+        Optional<HealthCheckDefinition> checked = direct ? checkedByTls(service, check) : Optional.empty();
         Optional<String> name = written.get(SERVER_NAME)
-                .or(() -> checked.flatMap(Check::tls).flatMap(HealthCheckTlsSettings::serverName))
-                .or(() -> checked.flatMap(Check::askedHost));
+                .or(() -> checked.flatMap(HealthCheckDefinition::tls).flatMap(HealthCheckTlsSettings::serverName))
+                .or(() -> checked.flatMap(HealthCheckDefinition::askedHost));
         return new UpstreamTls(
-                written.get(CA).or(() -> checked.flatMap(Check::tls).flatMap(HealthCheckTlsSettings::ca)),
+                written.get(CA)
+                        .or(() -> checked.flatMap(HealthCheckDefinition::tls).flatMap(HealthCheckTlsSettings::ca)),
                 direct && checked.isEmpty()
                         ? name.or(wire::host)
                                 .or(() -> Optional.of(service.name().value().value()))
                         : name);
     }
 
-    private static Optional<Check> checkedByTls(DecodedServiceEntry service, Check check) {
+    private static Optional<HealthCheckDefinition> checkedByTls(
+            DecodedServiceEntry service, HealthCheckDefinition check) {
         return checksOfTrafficPort(service, check)
                 .filter(one -> one.tls().filter(HealthCheckTlsSettings::wanted).isPresent())
                 .findFirst();
@@ -115,8 +118,9 @@ final class BackendProtocolSchema {
      * Returns the checks that go to the traffic's port, and so show its protocol. A tcp service has none, because its
      * clients choose the protocol.
      */
-    private static Stream<Check> checksOfTrafficPort(DecodedServiceEntry service, Check check) {
-        return (check instanceof Check.Several several ? several.parts().stream() : Stream.of(check))
+    private static Stream<HealthCheckDefinition> checksOfTrafficPort(
+            DecodedServiceEntry service, HealthCheckDefinition check) {
+        return (check instanceof HealthCheckDefinition.Several several ? several.parts().stream() : Stream.of(check))
                 .filter(one -> service.section() == ServicesYamlSection.HTTP
                         && !one.common().elsewhere());
     }

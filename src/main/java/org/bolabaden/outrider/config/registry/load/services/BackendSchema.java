@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.yaml.ScalarOrMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
-import org.bolabaden.outrider.config.registry.yaml.Yaml;
+import org.bolabaden.outrider.config.registry.yaml.YamlNode;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -77,30 +77,30 @@ public final class BackendSchema {
      * Splits {@code host: node1:8080} into host and port if there is no {@code port} key, since HAProxy and Compose
      * write addresses that way.
      */
-    private static Yaml.Mapping split(Yaml.Mapping written) {
-        Optional<Yaml.Entry> host = written.find(HOST.name());
+    private static YamlNode.Mapping split(YamlNode.Mapping written) {
+        Optional<YamlNode.Entry> host = written.find(HOST.name());
         if (written.find(PORT.name()).isPresent()
                 || host.isEmpty()
-                || !(host.get().value() instanceof Yaml.Scalar text)
+                || !(host.get().value() instanceof YamlNode.Scalar text)
                 || ScalarSchemas.HOST.parse(text.text()).isPresent()) {
             return written;
         }
         return ScalarSchemas.ENDPOINT
                 .parse(text.text())
                 .map(at -> {
-                    List<Yaml.Entry> entries = new ArrayList<>(written.entries());
+                    List<YamlNode.Entry> entries = new ArrayList<>(written.entries());
                     entries.remove(host.get());
                     entries.add(entry(HOST, text.place(), at.host()));
                     entries.add(entry(PORT, text.place(), String.valueOf(at.port())));
-                    return new Yaml.Mapping(written.place(), entries);
+                    return new YamlNode.Mapping(written.place(), entries);
                 })
                 .orElse(written);
     }
 
-    private static Yaml.Entry entry(Key<?> key, SourcePosition place, String value) {
-        return new Yaml.Entry(
-                new Yaml.Scalar(place, key.name(), Yaml.Scalar.Type.TEXT),
-                new Yaml.Scalar(place, value, Yaml.Scalar.Type.ANY));
+    private static YamlNode.Entry entry(Key<?> key, SourcePosition place, String value) {
+        return new YamlNode.Entry(
+                new YamlNode.Scalar(place, key.name(), YamlNode.Scalar.Type.TEXT),
+                new YamlNode.Scalar(place, value, YamlNode.Scalar.Type.ANY));
     }
 
     /** Returns the schema of a URL that has only a scheme, a host and optionally a port. */

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 
 /**
@@ -19,7 +19,7 @@ public record DecodedServiceEntry(
         ValueWithPosition<ServiceName> name,
         ServicesYamlSection section,
         Optional<ValueWithPosition<Integer>> port,
-        DecodedValueLookup keys,
+        DecodedValuesByKey keys,
         Optional<ReadsOf> readsOf) {
     /**
      * The origin of a read pool.

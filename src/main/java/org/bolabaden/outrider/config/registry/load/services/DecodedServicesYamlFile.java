@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.config.registry.load.services;
 
 import java.util.List;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 
 /**
  * One file of the registry, decoded but not yet put together with the others.
@@ -9,4 +9,4 @@ import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
  * @param keys the file's top-level keys
  * @param services the {@code http:} and then the {@code tcp:} services
  */
-public record DecodedServicesYamlFile(DecodedValueLookup keys, List<DecodedServiceEntry> services) {}
+public record DecodedServicesYamlFile(DecodedValuesByKey keys, List<DecodedServiceEntry> services) {}

@@ -9,7 +9,7 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.DiscoveredHostnameSettings;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
@@ -43,7 +43,7 @@ final class DiscoveredServiceOverrides {
     }
 
     /** Adds an entry without backends, with its check if it has one. */
-    void add(DecodedServiceEntry service, Optional<Check> check) {
+    void add(DecodedServiceEntry service, Optional<HealthCheckDefinition> check) {
         if (!expected) {
             mistakes.add(
                     service.name(),
@@ -74,8 +74,8 @@ final class DiscoveredServiceOverrides {
         return all;
     }
 
-    private Optional<Check.Http> overHttp(Check check, DecodedServiceEntry service) {
-        if (check instanceof Check.Http http && !http.common().elsewhere()) {
+    private Optional<HealthCheckDefinition.Http> overHttp(HealthCheckDefinition check, DecodedServiceEntry service) {
+        if (check instanceof HealthCheckDefinition.Http http && !http.common().elsewhere()) {
             return Optional.of(http);
         }
         service.keys()

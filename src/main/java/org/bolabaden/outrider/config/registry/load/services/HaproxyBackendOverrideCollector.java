@@ -6,8 +6,8 @@ import java.util.Map;
 import org.bolabaden.outrider.config.registry.HaproxyBackendOverride;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
-import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 
@@ -54,8 +54,8 @@ final class HaproxyBackendOverrideCollector {
         return false;
     }
 
-    void add(DecodedServiceEntry service, Check check, NodeLookup lookup) {
-        DecodedValueLookup keys = service.keys();
+    void add(DecodedServiceEntry service, HealthCheckDefinition check, NodeLookup lookup) {
+        DecodedValuesByKey keys = service.keys();
         (service.section() == ServicesYamlSection.HTTP ? ServiceSchema.HTTP : ServiceSchema.TCP)
                 .keys().stream()
                         .filter(key -> !ALLOWED.contains(key))
@@ -75,7 +75,7 @@ final class HaproxyBackendOverrideCollector {
                 new HaproxyBackendOverride(
                         keys.value(ServiceSchema.IGNORE),
                         keys.get(ServiceSchema.CHECK).map(_ -> check),
-                        new PrimaryDetectionResolver(lookup, mistakes).source(keys, check, List.of()),
+                        new PrimaryDetectionSettingsParser(lookup, mistakes).source(keys, check, List.of()),
                         keys.get(ServiceSchema.STANDBYS),
                         keys.list(MaintenanceSchema.KEY)));
     }

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.config.registry.load.services;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.ExpectedHeaderValue;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.Regex;
 import org.bolabaden.outrider.config.registry.checks.RegexSizeEstimator;
 import org.bolabaden.outrider.config.registry.checks.TcpExpectation;
@@ -36,7 +36,7 @@ final class HealthCheckMemoryLimit {
     }
 
     /** Counts a check, or one part of a combined check, for all backends of the service. */
-    void add(DecodedServiceEntry service, Check check) {
+    void add(DecodedServiceEntry service, HealthCheckDefinition check) {
         if (isExhausted()) {
             return;
         }
@@ -55,24 +55,24 @@ final class HealthCheckMemoryLimit {
         }
     }
 
-    private static long ofEachBackend(Check check) {
+    private static long ofEachBackend(HealthCheckDefinition check) {
         return switch (check) {
-            case Check.Http http ->
+            case HealthCheckDefinition.Http http ->
                 http.request().path().length()
                         + ofTexts(http.request().headers().values().stream())
                         + ofExpected(http.expect());
-            case Check.Tcp tcp ->
+            case HealthCheckDefinition.Tcp tcp ->
                 tcp.send().map(sent -> sent.latin1().length()).orElse(0)
                         + (tcp.expect().orElse(null) instanceof TcpExpectation.Containing text
                                 ? (long) BYTES_OF_EXPECTED
                                         * text.octets().latin1().length()
                                 : 0);
-            case Check.Exec exec -> ofTexts(exec.command().stream());
+            case HealthCheckDefinition.Exec exec -> ofTexts(exec.command().stream());
             default -> 0;
         };
     }
 
-    private static long ofExpected(Check.Http.Expectation expect) {
+    private static long ofExpected(HealthCheckDefinition.Http.Expectation expect) {
         return (long) BYTES_OF_EXPECTED * expect.body().orElse("").length()
                 + ofTexts(expect.json().values().stream())
                 + ofTexts(Stream.concat(expect.headers().keySet().stream(), expect.identity().keySet().stream()));
@@ -82,9 +82,9 @@ final class HealthCheckMemoryLimit {
         return texts.mapToLong(text -> BYTES_OF_ENTRY + text.length()).sum();
     }
 
-    private static Stream<Regex> expressions(Check check) {
+    private static Stream<Regex> expressions(HealthCheckDefinition check) {
         return switch (check) {
-            case Check.Http http ->
+            case HealthCheckDefinition.Http http ->
                 Stream.concat(
                         http.expect().bodyRegex().stream(),
                         Stream.concat(
@@ -93,7 +93,7 @@ final class HealthCheckMemoryLimit {
                                 .flatMap(value -> value instanceof ExpectedHeaderValue.Matching matching
                                         ? Stream.of(matching.regex())
                                         : Stream.empty()));
-            case Check.Tcp tcp
+            case HealthCheckDefinition.Tcp tcp
             when tcp.expect().orElse(null) instanceof TcpExpectation.Matching matching -> Stream.of(matching.regex());
             default -> Stream.empty();
         };

@@ -38,7 +38,7 @@ public final class IncludePattern {
         boolean hiddenToo = segment.startsWith(".");
         return name -> (hiddenToo || !name.toString().startsWith("."))
                 && glob.matches(name)
-                && !SyncTempFileMatcher.isPassing(name.toString());
+                && !SyncthingRsyncTempFileMatcher.isPassing(name.toString());
     }
 
     private static boolean isValid(String text) {

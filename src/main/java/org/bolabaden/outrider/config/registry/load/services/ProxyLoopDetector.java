@@ -49,7 +49,7 @@ record ProxyLoopDetector(NodeSettings settings, Predicate<String> ownAddress, bo
      */
     private static boolean bindsLikeBuiltIn(String input) {
         return !input.startsWith("builtin:")
-                && TemplateOriginDetector.text(Path.of(input))
+                && BuiltInTemplateCopyDetector.text(Path.of(input))
                         .filter(text -> text.contains("haproxy.tcpBinds("))
                         .isPresent();
     }

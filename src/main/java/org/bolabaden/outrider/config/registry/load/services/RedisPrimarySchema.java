@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.load.checks.RedisCheckSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * read pool.
  */
 final class RedisPrimarySchema {
-    static final Key<DecodedValueLookup> SENTINEL = Key.optional(
+    static final Key<DecodedValuesByKey> SENTINEL = Key.optional(
             "sentinel",
             SentinelSchema.FORM,
             "The Redis Sentinels that decide which backend is the primary. It alone gets sessions.");
@@ -40,7 +40,7 @@ final class RedisPrimarySchema {
             "Take a replica out if it has not heard from its primary for longer than this."
                     + " Default: no limit while its link is up."
                     + " Less than 10 s needs a shorter repl-ping-replica-period.");
-    static final Key<DecodedValueLookup> READ_POOL = Key.optional(
+    static final Key<DecodedValuesByKey> READ_POOL = Key.optional(
             "read_pool",
             FixedKeyMappingSchema.of("a mapping with port", List.of(PORT, MAX_LAG), fields -> fields),
             "A second service, NAME-ro, with the replicas. While none is up, the primary answers.");

@@ -20,18 +20,18 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.load.checks.CheckKind;
 import org.bolabaden.outrider.config.registry.load.checks.CheckKinds;
 import org.bolabaden.outrider.config.registry.load.checks.DeclaredHealthCheck;
 import org.bolabaden.outrider.config.registry.load.services.BackendSchema.RawBackend;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.DuplicateNameChecker;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
@@ -53,7 +53,7 @@ public final class RegistryAssembler {
     private final DuplicateNameChecker nodeNames;
     private final ServiceOverlapValidator places;
     private final HealthCheckMemoryLimit checkMemory;
-    private DecodedValueLookup defaults = DecodedValueLookup.NONE;
+    private DecodedValuesByKey defaults = DecodedValuesByKey.NONE;
     private DiscoverySchema.Written discovered = DiscoverySchema.Written.NOTHING;
     private boolean discovers;
     private int size;
@@ -140,7 +140,7 @@ public final class RegistryAssembler {
                                 built.putIfAbsent(made.name(), shared.apply(made));
                             }));
         }
-        Check.Schedule schedule = RegistrySchema.inherited(defaults, ServicesYamlSection.HTTP)
+        HealthCheckDefinition.Schedule schedule = RegistrySchema.inherited(defaults, ServicesYamlSection.HTTP)
                 .common(settings.healthChecks().schedule(), lookup::addressOf)
                 .schedule();
         return new Registry(
@@ -191,15 +191,15 @@ public final class RegistryAssembler {
 
         return service.readsOf().isEmpty()
                 ? Optional.of(build(service, lookup))
-                : new PrimaryDetectionResolver(lookup, mistakes)
+                : new PrimaryDetectionSettingsParser(lookup, mistakes)
                         .readPool(
                                 service,
                                 service.readsOf().flatMap(of -> Optional.ofNullable(earlier.get(of.service()))));
     }
 
     private Service build(DecodedServiceEntry service, NodeLookup lookup) {
-        DecodedValueLookup keys = service.keys();
-        Check check = check(service, lookup);
+        DecodedValuesByKey keys = service.keys();
+        HealthCheckDefinition check = check(service, lookup);
         BackendProtocol wire = BackendProtocolSchema.of(service, check);
         UpstreamTls tls = BackendProtocolSchema.tls(service, check, wire);
         DuplicateNameChecker endpoints = new DuplicateNameChecker("duplicate backend", mistakes);
@@ -222,7 +222,7 @@ public final class RegistryAssembler {
                 service.boundPort(),
                 keys.value(ServiceSchema.BALANCE),
                 keys.get(ServiceSchema.CACHE),
-                new PrimaryDetectionResolver(lookup, mistakes).source(keys, check, backends),
+                new PrimaryDetectionSettingsParser(lookup, mistakes).source(keys, check, backends),
                 keys.list(ServiceSchema.DEPENDS_ON).stream()
                         .map(ValueWithPosition::value)
                         .toList(),
@@ -233,13 +233,13 @@ public final class RegistryAssembler {
                 keys.get(ServiceSchema.MIDDLEWARES),
                 Optional.empty(),
                 SiteSchema.of(keys, lookup),
-                ReplicaMode.UNSAID,
+                ReplicaTrafficPolicy.UNSAID,
                 Optional.empty(),
                 keys.has(ServiceSchema.BALANCE),
                 keys.get(ServiceSchema.STANDBYS));
     }
 
-    private Check check(DecodedServiceEntry service, NodeLookup lookup) {
+    private HealthCheckDefinition check(DecodedServiceEntry service, NodeLookup lookup) {
         DeclaredHealthCheck own = service.keys().get(ServiceSchema.CHECK).orElse(DeclaredHealthCheck.NOTHING);
         DeclaredHealthCheck all =
                 RegistrySchema.inherited(defaults, service.section()).under(own);
@@ -251,22 +251,24 @@ public final class RegistryAssembler {
             return single(all, kind, service, lookup);
         }
         DeclaredHealthCheck.Parts several = all.parts().get();
-        List<Check> parts = several.checks().stream()
+        List<HealthCheckDefinition> parts = several.checks().stream()
                 .map(part -> part(all.ground(kind), part, service, lookup))
                 .toList();
-        Check.Common common = all.common(settings.healthChecks().schedule(), lookup::addressOf);
+        HealthCheckDefinition.Common common = all.common(settings.healthChecks().schedule(), lookup::addressOf);
         Duration timeout = parts.stream()
                 .map(part -> part.schedule().timeout())
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
-        return new Check.Several(
-                new Check.Common(
-                        new Check.Schedule(common.schedule().interval(), timeout), common.address(), common.port()),
+        return new HealthCheckDefinition.Several(
+                new HealthCheckDefinition.Common(
+                        new HealthCheckDefinition.Schedule(common.schedule().interval(), timeout),
+                        common.address(),
+                        common.port()),
                 several.mode(),
                 parts);
     }
 
-    private Check part(
+    private HealthCheckDefinition part(
             DeclaredHealthCheck ground, DeclaredHealthCheck written, DecodedServiceEntry service, NodeLookup lookup) {
         DeclaredHealthCheck whole = ground.under(written);
         CheckKind kind = whole.kind().orElseThrow();
@@ -276,15 +278,21 @@ public final class RegistryAssembler {
         return single(whole, kind, service, lookup);
     }
 
-    private Check single(DeclaredHealthCheck check, CheckKind kind, DecodedServiceEntry service, NodeLookup lookup) {
-        Check made =
+    private HealthCheckDefinition single(
+            DeclaredHealthCheck check, CheckKind kind, DecodedServiceEntry service, NodeLookup lookup) {
+        HealthCheckDefinition made =
                 check.resolve(kind, service.name(), settings.healthChecks().schedule(), lookup::addressOf, mistakes);
         checkMemory.add(service, made);
         return made;
     }
 
     private static Backend backend(
-            BackendId id, RawBackend written, UpstreamTls tls, Check check, BackendProtocol wire, NodeLookup lookup) {
+            BackendId id,
+            RawBackend written,
+            UpstreamTls tls,
+            HealthCheckDefinition check,
+            BackendProtocol wire,
+            NodeLookup lookup) {
         String host = id.endpoint().host();
         NodeName node = written.url().isPresent() ? lookup.nodeOfUrl(host) : lookup.nodeOf(host);
         Endpoint address = new Endpoint(lookup.addressOf(host), id.endpoint().port());

@@ -7,12 +7,12 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
 import org.bolabaden.outrider.config.registry.load.checks.DeclaredHealthCheck;
-import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedValueSchema;
+import org.bolabaden.outrider.config.registry.load.common.RestrictedFileHostOrCommandSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.DictionarySchema;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
@@ -33,9 +33,9 @@ public final class RegistrySchema {
             "More files with the same keys, relative to this one. `*`, `?`, `[]` and `**` are allowed.");
     static final Key<String> ADDRESS = Key.optional(
             "address",
-            PermissionCheckedValueSchema.host(ScalarSchemas.HOST),
+            RestrictedFileHostOrCommandSchema.host(ScalarSchemas.HOST),
             "Where the node is reached, if not by its name.");
-    static final Key<List<DictionarySchema.Row<String, DecodedValueLookup>>> NODES = Key.optional(
+    static final Key<List<DictionarySchema.Row<String, DecodedValuesByKey>>> NODES = Key.optional(
             "nodes",
             new DictionarySchema<>(
                     ScalarSchemas.HOST,
@@ -54,7 +54,7 @@ public final class RegistrySchema {
             Key.optional("http", OF_SECTION, "What http services inherit. Overrides the general defaults.");
     private static final Key<DeclaredHealthCheck> OF_TCP =
             Key.optional("tcp", OF_SECTION, "What tcp services inherit. Overrides the general defaults.");
-    static final Key<DecodedValueLookup> DEFAULTS = Key.optional(
+    static final Key<DecodedValuesByKey> DEFAULTS = Key.optional(
             "defaults",
             FixedKeyMappingSchema.of(
                     "a mapping with check, http or tcp", List.of(CHECK, OF_HTTP, OF_TCP), fields -> fields),
@@ -65,11 +65,11 @@ public final class RegistrySchema {
             "Allow removing more than half of the services or backends. Without it such a change needs confirmation.");
     static final Key<DiscoverySchema.Written> DISCOVERY = Key.optional(
             "discovery", DiscoverySchema.OF_REGISTRY, "Rules for the services discovered from container labels.");
-    private static final Key<List<DictionarySchema.Row<String, DecodedValueLookup>>> HTTP = Key.optional(
+    private static final Key<List<DictionarySchema.Row<String, DecodedValuesByKey>>> HTTP = Key.optional(
             "http",
             new DictionarySchema<>(SiteSchema.HOST, ServiceSchema.HTTP, "a mapping of host names to services"),
             "Services that clients reach by host name.");
-    private static final Key<List<DictionarySchema.Row<String, DecodedValueLookup>>> TCP = Key.optional(
+    private static final Key<List<DictionarySchema.Row<String, DecodedValuesByKey>>> TCP = Key.optional(
             "tcp",
             new DictionarySchema<>(ServiceSchema.TCP_NAME, ServiceSchema.TCP, "a mapping of names to services"),
             "Services that clients reach by port.");
@@ -106,7 +106,7 @@ public final class RegistrySchema {
     private RegistrySchema() {}
 
     /** What the checks of a section's services inherit. */
-    static DeclaredHealthCheck inherited(DecodedValueLookup defaults, ServicesYamlSection section) {
+    static DeclaredHealthCheck inherited(DecodedValuesByKey defaults, ServicesYamlSection section) {
         Key<DeclaredHealthCheck> own =
                 switch (section) {
                     case HTTP -> OF_HTTP;
@@ -132,12 +132,12 @@ public final class RegistrySchema {
     }
 
     private static DecodedServiceEntry service(
-            ServicesYamlSection section, DictionarySchema.Row<String, DecodedValueLookup> row) {
+            ServicesYamlSection section, DictionarySchema.Row<String, DecodedValuesByKey> row) {
         ValueWithPosition<String> name = row.name();
         // A wildcard cannot be a name in HAProxy, a metric or a URL. So it becomes the service's host, and the service
         // is named after an example host that matches it.
-        DecodedValueLookup keys = name.value().contains("*")
-                ? DecodedValueLookup.of(
+        DecodedValuesByKey keys = name.value().contains("*")
+                ? DecodedValuesByKey.of(
                                 SiteSchema.HOSTS, new ValueWithPosition<>(List.of(name), name.place(), name.path()))
                         .under(row.value())
                 : row.value().detached();
@@ -150,7 +150,7 @@ public final class RegistrySchema {
     }
 
     private static Optional<DecodedServiceEntry> readPool(
-            DecodedServiceEntry service, ValueWithPosition<DecodedValueLookup> pool, ErrorCollector mistakes) {
+            DecodedServiceEntry service, ValueWithPosition<DecodedValuesByKey> pool, ErrorCollector mistakes) {
         ServiceName primary = service.name().value();
         String name = primary.value() + ENDING;
         if (ServiceSchema.TCP_NAME.parse(name).isEmpty()) {

@@ -11,10 +11,10 @@ import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.load.checks.RedisCheckSchema;
 import org.bolabaden.outrider.config.registry.load.checks.TlsOptionsSchema;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
-import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedValueSchema;
+import org.bolabaden.outrider.config.registry.load.common.RestrictedFileHostOrCommandSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.DuplicateNameChecker;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
@@ -35,7 +35,7 @@ final class SentinelSchema {
     private static final Key<List<ValueWithPosition<Endpoint>>> SENTINELS = Key.required(
             "sentinels",
             new ListSchema<>(
-                    new PermissionCheckedValueSchema<>(
+                    new RestrictedFileHostOrCommandSchema<>(
                                     ScalarSchemas.ENDPOINT, (limits, sentinel) -> limits.ofHost(sentinel.host()))
                             .located(),
                     1,
@@ -71,7 +71,7 @@ final class SentinelSchema {
             "Take the primary out when no majority of the sentinels has answered for this long. Default: never. See"
                     + " docs/reference/services.md#redis first.");
 
-    static final FixedKeyMappingSchema<DecodedValueLookup> FORM = FixedKeyMappingSchema.checked(
+    static final FixedKeyMappingSchema<DecodedValuesByKey> FORM = FixedKeyMappingSchema.checked(
             "a mapping with master and sentinels",
             List.of(
                     MASTER,
@@ -87,7 +87,7 @@ final class SentinelSchema {
 
     private SentinelSchema() {}
 
-    private static Optional<DecodedValueLookup> verified(DecodedMapping fields) {
+    private static Optional<DecodedValuesByKey> verified(DecodedMapping fields) {
         if (!fields.has(PASSWORD_FILE)) {
             refuseUser(USER, "password-file", fields);
             if (!fields.has(SENTINEL_PASSWORD_FILE)) {
@@ -106,7 +106,7 @@ final class SentinelSchema {
     }
 
     /** Builds the Sentinel settings, once the addresses of the nodes are known. */
-    static SentinelSettings resolve(DecodedValueLookup written, NodeLookup nodes, ErrorCollector mistakes) {
+    static SentinelSettings resolve(DecodedValuesByKey written, NodeLookup nodes, ErrorCollector mistakes) {
         Optional<String> own = written.get(SENTINEL_USER);
         Optional<LoginCredentials> redis =
                 written.get(PASSWORD_FILE).map(file -> new LoginCredentials(written.get(USER), file));

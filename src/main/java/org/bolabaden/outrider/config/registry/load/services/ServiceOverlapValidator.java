@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.DuplicateNameChecker;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
@@ -67,7 +67,7 @@ final class ServiceOverlapValidator {
     private void claimHosts(DecodedServiceEntry service, Set<String> partly) {
         BiConsumer<String, ValueWithPosition<?>> whole =
                 (host, by) -> (partly.contains(host) ? hosts : names).claim(host, by);
-        DecodedValueLookup keys = service.keys();
+        DecodedValuesByKey keys = service.keys();
         Stream.concat(keys.list(SiteSchema.HOSTS).stream(), keys.list(ServiceSchema.ALIASES).stream())
                 .forEach(host -> {
                     claimPaths(service, NodeLookup.lower(host.value()), host);

@@ -9,13 +9,13 @@ import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.CachePolicy;
 import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
 import org.bolabaden.outrider.config.registry.load.checks.DeclaredHealthCheck;
-import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedValueSchema;
+import org.bolabaden.outrider.config.registry.load.common.RestrictedFileHostOrCommandSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.common.TraefikNameSchemas;
 import org.bolabaden.outrider.config.registry.load.services.BackendSchema.RawBackend;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.DecodedMapping;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
@@ -36,7 +36,7 @@ final class ServiceSchema {
             "[A-Za-z0-9][A-Za-z0-9._-]{0," + (LONGEST_NAME - 1) + "}");
 
     private static final Schema<List<ValueWithPosition<RawBackend>>> SOME_BACKENDS = new ListSchema<>(
-            new PermissionCheckedValueSchema<>(
+            new RestrictedFileHostOrCommandSchema<>(
                             BackendSchema.FORM,
                             (limits, backend) ->
                                     limits.ofHost(backend.endpoint().host()))
@@ -97,7 +97,7 @@ final class ServiceSchema {
             new ListSchema<>(TCP_NAME.map(ServiceName::new).located(), 0, "a list of services"),
             "Services that this one needs. While one of them is down, warnings about this one are muted.");
 
-    static final FixedKeyMappingSchema<DecodedValueLookup> HTTP = FixedKeyMappingSchema.<DecodedValueLookup>checked(
+    static final FixedKeyMappingSchema<DecodedValuesByKey> HTTP = FixedKeyMappingSchema.<DecodedValuesByKey>checked(
                     "a mapping with backends",
                     with(SiteSchema.OF_HTTP, HTTP_BACKENDS, ALIASES, CACHE, MIDDLEWARES, NODES),
                     ServiceSchema::http)
@@ -114,7 +114,7 @@ final class ServiceSchema {
                     "applies to all http services of a node, expected it under haproxy in watcher.yaml, or"
                             + " proxyProtocol at Traefik's entry point"));
 
-    static final FixedKeyMappingSchema<DecodedValueLookup> TCP = FixedKeyMappingSchema.<DecodedValueLookup>checked(
+    static final FixedKeyMappingSchema<DecodedValuesByKey> TCP = FixedKeyMappingSchema.<DecodedValuesByKey>checked(
                     "a mapping with port and backends",
                     with(
                             SiteSchema.OF_TCP,
@@ -160,7 +160,7 @@ final class ServiceSchema {
                 .toList();
     }
 
-    private static Optional<DecodedValueLookup> http(DecodedMapping fields) {
+    private static Optional<DecodedValuesByKey> http(DecodedMapping fields) {
         if (fields.has(BACKENDS)) {
             fields.error(NODES, "cannot be combined with 'backends', expected one of the two");
         } else {

@@ -12,11 +12,11 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
-import org.bolabaden.outrider.config.registry.load.common.PermissionCheckedValueSchema;
+import org.bolabaden.outrider.config.registry.load.common.RestrictedFileHostOrCommandSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.common.TraefikNameSchemas;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.config.registry.yaml.DecodedValueLookup;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
 import org.bolabaden.outrider.config.registry.yaml.DictionarySchema;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
@@ -119,7 +119,7 @@ public final class SiteSchema {
     private static final Key<List<Path>> ERROR_PAGES = Key.optional(
             "error_pages",
             new ListSchema<>(
-                    PermissionCheckedValueSchema.file(FilePathSchemas.PLAIN_FORM),
+                    RestrictedFileHostOrCommandSchema.file(FilePathSchemas.PLAIN_FORM),
                     1,
                     "a list of files, such as [503.html]"),
             "Files that replace HAProxy's error pages, named by their status, such as 503.html. HAProxy only.");
@@ -138,7 +138,7 @@ public final class SiteSchema {
                     "[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}(@[a-z]{1,64})?"),
             "Traefik's TLS options.");
     private static final Key<Boolean> REQUIRED = ScalarSchemas.flag("required", true, "Redirect plain HTTP to HTTPS.");
-    static final Key<DecodedValueLookup> HTTPS = Key.optional(
+    static final Key<DecodedValuesByKey> HTTPS = Key.optional(
             "https",
             FixedKeyMappingSchema.of(
                     "a mapping with resolver, options or required",
@@ -147,7 +147,7 @@ public final class SiteSchema {
             "TLS towards clients.");
     private static final Key<Path> CERTIFICATE = Key.optional(
             "certificate",
-            PermissionCheckedValueSchema.file(FilePathSchemas.PLAIN_FORM),
+            RestrictedFileHostOrCommandSchema.file(FilePathSchemas.PLAIN_FORM),
             "PEM file with a certificate and its key. With it, HAProxy terminates TLS for this service.");
     public static final Key<List<String>> ACCEPT_PROXY = Key.optional(
             "accept_proxy",
@@ -200,15 +200,15 @@ public final class SiteSchema {
     }
 
     /** Returns the paths of a service. An empty list means all paths. */
-    static List<String> paths(DecodedValueLookup keys) {
+    static List<String> paths(DecodedValuesByKey keys) {
         return keys.list(PATHS).contains("")
                 ? List.of()
                 : keys.list(PATHS).stream().distinct().toList();
     }
 
     /** Builds the site settings from a service's keys. */
-    static Site of(DecodedValueLookup keys, NodeLookup lookup) {
-        DecodedValueLookup https = keys.get(HTTPS).orElse(DecodedValueLookup.NONE);
+    static Site of(DecodedValuesByKey keys, NodeLookup lookup) {
+        DecodedValuesByKey https = keys.get(HTTPS).orElse(DecodedValuesByKey.NONE);
         Site site = new Site(
                 new Site.Reach(
                         keys.list(keys.has(SNI) ? SNI : HOSTS).stream()
@@ -237,7 +237,7 @@ public final class SiteSchema {
     }
 
     /** Reports keys of a service that do not go together. */
-    static void verify(Service service, DecodedValueLookup keys, ErrorCollector mistakes) {
+    static void verify(Service service, DecodedValuesByKey keys, ErrorCollector mistakes) {
         BiConsumer<Key<?>, String> refuse = (key, why) -> keys.located(key).ifPresent(at -> mistakes.add(at, why));
         Site site = service.site();
         if (site.changes().stripPath() && site.reach().paths().isEmpty()) {

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
-import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
+import org.bolabaden.outrider.config.registry.yaml.YamlNode.Scalar;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.HealthChecks;
@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.yaml.FixedKeyMappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
-import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
+import org.bolabaden.outrider.config.registry.yaml.YamlNode.Scalar;
 
 /** Describes {@code health_checks:}. */
 final class HealthChecksSchema {
@@ -95,7 +95,7 @@ final class HealthChecksSchema {
                     .<Key<?>>flatMap(List::stream)
                     .toList(),
             fields -> new HealthChecks(
-                    new Check.Schedule(fields.value(INTERVAL), fields.value(TIMEOUT)),
+                    new HealthCheckDefinition.Schedule(fields.value(INTERVAL), fields.value(TIMEOUT)),
                     fields.value(FAILURES),
                     fields.value(RECOVERY),
                     fields.value(FAST_INTERVAL),

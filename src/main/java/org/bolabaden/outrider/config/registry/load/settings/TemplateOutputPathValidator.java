@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.DuplicateNameChecker;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
-import org.bolabaden.outrider.config.registry.yaml.Yaml;
+import org.bolabaden.outrider.config.registry.yaml.YamlNode;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +28,10 @@ public final class TemplateOutputPathValidator {
      * @param watcher watcher.yaml as written
      * @param directory what relative paths are relative to
      */
-    public static void check(Yaml watcher, Path directory, ErrorCollector mistakes) {
+    public static void check(YamlNode watcher, Path directory, ErrorCollector mistakes) {
         DuplicateNameChecker outputs = new DuplicateNameChecker("two templates write the same file", mistakes);
-        List<Yaml> templates = value(watcher, "templates") instanceof Yaml.Sequence list ? list.items() : List.of();
+        List<YamlNode> templates =
+                value(watcher, "templates") instanceof YamlNode.Sequence list ? list.items() : List.of();
         Set<Path> read = read(watcher, templates, directory);
         for (int i = 0; i < templates.size(); i++) {
             String key = "templates[" + i + "].output";
@@ -52,7 +53,7 @@ public final class TemplateOutputPathValidator {
      * Returns the files that Outrider reads: watcher.yaml, the registry and the user's templates. The registry's
      * includes are not known here.
      */
-    private static Set<Path> read(Yaml watcher, List<Yaml> templates, Path directory) {
+    private static Set<Path> read(YamlNode watcher, List<YamlNode> templates, Path directory) {
         Path source = path(watcher, "source").map(ValueWithPosition::value).orElse(Path.of("services.yaml"));
         Stream<Path> inputs = templates.stream()
                 .flatMap(template -> path(template, "input").stream())
@@ -63,17 +64,17 @@ public final class TemplateOutputPathValidator {
                 .collect(Collectors.toSet());
     }
 
-    private static Optional<ValueWithPosition<Path>> path(Yaml mapping, String key) {
-        return value(mapping, key) instanceof Yaml.Scalar text
+    private static Optional<ValueWithPosition<Path>> path(YamlNode mapping, String key) {
+        return value(mapping, key) instanceof YamlNode.Scalar text
                 ? FilePathSchemas.WRITTEN
                         .parse(text.text())
                         .map(path -> new ValueWithPosition<>(path, text.place(), key))
                 : Optional.empty();
     }
 
-    private static @Nullable Yaml value(Yaml mapping, String key) {
-        return mapping instanceof Yaml.Mapping written
-                ? written.find(key).map(Yaml.Entry::value).orElse(null)
+    private static @Nullable YamlNode value(YamlNode mapping, String key) {
+        return mapping instanceof YamlNode.Mapping written
+                ? written.find(key).map(YamlNode.Entry::value).orElse(null)
                 : null;
     }
 

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
-import org.bolabaden.outrider.config.registry.load.services.TemplateOriginDetector;
+import org.bolabaden.outrider.config.registry.load.services.BuiltInTemplateCopyDetector;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.yaml.ErrorHints;
 import org.bolabaden.outrider.config.registry.yaml.ExecCommandSchema;
@@ -50,7 +50,7 @@ final class TemplateSchema {
                     fields.value(OUTPUT),
                     fields.list(VALIDATE),
                     fields.list(RELOAD),
-                    TemplateOriginDetector.of(fields.value(INPUT), fields.value(OUTPUT))));
+                    BuiltInTemplateCopyDetector.of(fields.value(INPUT), fields.value(OUTPUT))));
 
     private TemplateSchema() {}
 

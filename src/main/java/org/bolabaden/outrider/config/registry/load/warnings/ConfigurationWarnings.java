@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
@@ -209,9 +209,11 @@ public final class ConfigurationWarnings {
     private static boolean demandsRole(Service service) {
         return service.backends().stream()
                 .map(Backend::check)
-                .flatMap(check -> check instanceof Check.Several several ? several.parts().stream() : Stream.of(check))
-                .anyMatch(check ->
-                        check instanceof Check.Redis redis && redis.role().isPresent());
+                .flatMap(check -> check instanceof HealthCheckDefinition.Several several
+                        ? several.parts().stream()
+                        : Stream.of(check))
+                .anyMatch(check -> check instanceof HealthCheckDefinition.Redis redis
+                        && redis.role().isPresent());
     }
 
     private void warn(String path, String what) {

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
 import org.bolabaden.outrider.config.registry.values.LoopbackHostMatcher;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.secret.UntrustedWritablePath;
+import org.bolabaden.outrider.support.secret.PathWritableByOtherUsers;
 
 /**
  * Warns of settings and files that give access to too many people. Each warning names the setting, who can do what, and
@@ -131,7 +131,7 @@ public final class InsecureAccessWarnings {
             NodeSettings settings,
             Registry registry,
             Collection<Path> files,
-            Function<Path, Optional<UntrustedWritablePath>> writers) {
+            Function<Path, Optional<PathWritableByOtherUsers>> writers) {
         InsecureAccessWarnings advice = new InsecureAccessWarnings(settings);
         Set<Path> reported = new HashSet<>();
         Look look = (setting, path, consequence) -> writers.apply(path)

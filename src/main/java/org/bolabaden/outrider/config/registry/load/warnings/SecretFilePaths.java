@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -90,10 +90,10 @@ public final class SecretFilePaths {
         service.backends().forEach(backend -> look(path + ".check", backend.check()));
     }
 
-    private void look(String path, Check check) {
-        if (check instanceof Check.Several several) {
+    private void look(String path, HealthCheckDefinition check) {
+        if (check instanceof HealthCheckDefinition.Several several) {
             several.parts().forEach(part -> look(path, part));
-        } else if (check instanceof Check.Redis redis) {
+        } else if (check instanceof HealthCheckDefinition.Redis redis) {
             add(path + ".password-file", redis.login().map(LoginCredentials::passwordFile));
         }
     }

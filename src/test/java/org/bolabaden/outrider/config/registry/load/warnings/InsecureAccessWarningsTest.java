@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ServicesYamlSyncSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.support.secret.UntrustedWritablePath;
+import org.bolabaden.outrider.support.secret.PathWritableByOtherUsers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,8 +77,8 @@ class InsecureAccessWarningsTest {
         ConfigurationFiles files = new ConfigurationFiles(directory)
                 .with("watcher.yaml", "api: {token_file: /srv/secrets/token}", "state_dir: /srv/state")
                 .with("services.yaml", "version: 1");
-        UntrustedWritablePath open =
-                new UntrustedWritablePath(Path.of("/srv"), "everybody on this machine", "chmod o-w /srv");
+        PathWritableByOtherUsers open =
+                new PathWritableByOtherUsers(Path.of("/srv"), "everybody on this machine", "chmod o-w /srv");
 
         List<String> lines = InsecureAccessWarnings.ofFiles(
                 files.read().settings(),

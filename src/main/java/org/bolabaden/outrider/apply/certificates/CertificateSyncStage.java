@@ -1,0 +1,187 @@
+package org.bolabaden.outrider.apply.certificates;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.proxyfiles.RouterAndCertificateWriter;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificateSource;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificateStatus;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+import org.bolabaden.outrider.support.files.FileErrorMessages;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
+
+/**
+ * Keeps the certificates of the fleet on this node while {@code certificates:} is set. Without it, the stage has no
+ * thread.
+ */
+public final class CertificateSyncStage implements Stage, FleetCertificateRepository, DiagnosticsProvider {
+    private final CertificateSyncWorker.Surroundings context;
+    private final Runnable reportListener;
+    private final Runnable orderer;
+    private volatile Optional<Running> running = Optional.empty();
+    private volatile Optional<Registry> registry = Optional.empty();
+    private volatile String orders = NodeCertificateInventory.NO_ORDERS;
+    private Optional<NodeSettings> settings = Optional.empty();
+
+    private record Running(CertificateStore held, CertificateSyncWorker keeper) {}
+
+    /**
+     * Creates the stage, which does nothing until it is configured.
+     *
+     * @param haproxyWorker the process id of HAProxy's worker; empty while it does not answer
+     * @param reportListener is run when {@link #report} has changed
+     * @param orderer is run when {@link #held} or {@link #peers} has changed, and must not block
+     */
+    public CertificateSyncStage(
+            PeerCertificateSource peers,
+            RouterAndCertificateWriter files,
+            Supplier<Optional<Long>> haproxyWorker,
+            Runnable reportListener,
+            Runnable orderer,
+            EventSink events,
+            InstantSource clock) {
+        this.reportListener = reportListener;
+        this.orderer = orderer;
+        this.context = new CertificateSyncWorker.Surroundings(
+                peers,
+                files,
+                () -> registry.map(TlsHostNames::of).orElse(Set.of()),
+                haproxyWorker,
+                this::changed,
+                new CertificateFaultTracker(events),
+                events,
+                clock);
+    }
+
+    @Override
+    public void configure(Configuration configuration) {
+        registry = Optional.of(configuration.registry());
+        NodeSettings now = configuration.settings();
+        if (settings.filter(now::equals).isPresent()) {
+            return;
+        }
+        settings = Optional.of(now);
+        close();
+        if (now.certificates().isEmpty()) {
+            running = Optional.empty();
+            context.faults().set(removeTraefikFile(now));
+            return;
+        }
+        CertificateStore held = running.map(Running::held).orElseGet(() -> load(now));
+        running = Optional.of(new Running(held, new CertificateSyncWorker(now, held, context)));
+    }
+
+    private CertificateStore load(NodeSettings now) {
+        List<Path> delivered = Stream.of(CertificatePaths.traefikFile(now), CertificatePaths.haproxyDirectory(now))
+                .flatMap(Optional::stream)
+                .toList();
+        return new CertificateStore(
+                now.stateDir(), delivered, context.events(), context.clock().instant());
+    }
+
+    /**
+     * Deletes Traefik's certificate file, because a certificate in it keeps Traefik's own resolver from ordering, even
+     * after it has expired.
+     */
+    private List<CertificateFault> removeTraefikFile(NodeSettings now) {
+        Optional<Path> rendered = CertificatePaths.traefikOutput(now)
+                .filter(output -> Files.exists(CertificatePaths.traefikFileBeside(output)));
+        try {
+            if (rendered.isPresent()) {
+                context.files().removeForTraefik(rendered.get());
+            }
+            return List.of();
+        } catch (IOException failed) {
+            return List.of(new CertificateFault(
+                    CertificatePaths.TRAEFIK_FILE,
+                    "Traefik still has Outrider's certificates, which Outrider no longer renews",
+                    FileErrorMessages.words(failed),
+                    "Remove the file."));
+        }
+    }
+
+    /** Returns this node's report for its peers, or empty if {@code certificates:} is not set. */
+    public Optional<NodeCertificateInventory> report() {
+        return running.map(now -> new NodeCertificateInventory(now.held().facts(), orders));
+    }
+
+    /** Returns the certificate with this fingerprint, including its private key. The caller must seal it. */
+    public Optional<String> textForPeer(String fingerprint) {
+        return held().stream()
+                .filter(one -> one.facts().fingerprint().equals(fingerprint))
+                .findFirst()
+                .map(PemBundleCodec::write);
+    }
+
+    /** Called when a peer's report or reachability has changed. It never blocks. */
+    public void heard() {
+        running.ifPresent(now -> now.keeper().wake());
+        orderer.run();
+    }
+
+    private void changed() {
+        reportListener.run();
+        orderer.run();
+    }
+
+    @Override
+    public List<CertificateWithKey> held() {
+        return running.map(now -> now.held().all()).orElse(List.of());
+    }
+
+    @Override
+    public List<PeerCertificateStatus> peers() {
+        return context.peers().all();
+    }
+
+    @Override
+    public boolean add(CertificateWithKey certificate) {
+        running.ifPresent(now -> {
+            now.held().take(certificate, context.clock().instant());
+            now.keeper().wake();
+        });
+        return held().contains(certificate);
+    }
+
+    @Override
+    public void publish(String state) {
+        if (!state.equals(orders)) {
+            orders = state;
+            reportListener.run();
+        }
+    }
+
+    public List<CertificateFault> faults() {
+        return context.faults().present();
+    }
+
+    @Override
+    public List<Cause> causes(Instant now) {
+        return context.faults().causes(now);
+    }
+
+    @Override
+    public Stream<ThreadHeartbeat> heartbeats() {
+        return running.stream().map(now -> now.keeper().heartbeat());
+    }
+
+    @Override
+    public void close() {
+        running.ifPresent(now -> now.keeper().close());
+    }
+}

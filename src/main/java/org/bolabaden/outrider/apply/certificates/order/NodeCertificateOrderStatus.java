@@ -1,0 +1,78 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.support.files.Sha256;
+
+/**
+ * A node's report on its certificate orders, which it sends to its peers and saves on disk. All instants are by the
+ * ACME authority's clock.
+ *
+ * @param node the node's own name
+ * @param authority the ACME directory that the history refers to
+ * @param thumbprint the thumbprint of the node's account, with which every node can answer that account's challenges of
+ *     HTTP-01
+ * @param able the certificates that the node wants and whose ACME challenges it can answer
+ * @param stuck the certificates whose last orders failed at this node without counting against a rate limit
+ * @param history the whole fleet's history, so that it outlives the node that ordered
+ */
+public record NodeCertificateOrderStatus(
+        NodeName node,
+        String authority,
+        String thumbprint,
+        Set<CertificateDomains> able,
+        Optional<OrderInProgressAnnouncement> claim,
+        Map<CertificateDomains, FailedOrder> stuck,
+        Map<CertificateDomains, IssuanceHistory> history) {
+    public NodeCertificateOrderStatus {
+        able = Set.copyOf(able);
+        stuck = Map.copyOf(stuck);
+        history = Map.copyOf(history);
+    }
+
+    static NodeCertificateOrderStatus empty(NodeName node, String authority, String thumbprint) {
+        return new NodeCertificateOrderStatus(
+                node, authority, thumbprint, Set.of(), Optional.empty(), Map.of(), Map.of());
+    }
+
+    /** Returns this node's report with only the parts that must survive a restart. */
+    NodeCertificateOrderStatus remembering(
+            Optional<OrderInProgressAnnouncement> atWork, Map<CertificateDomains, IssuanceHistory> known) {
+        return new NodeCertificateOrderStatus(node, authority, thumbprint, Set.of(), atWork, Map.of(), known);
+    }
+
+    NodeCertificateOrderStatus withAccount(String otherThumbprint) {
+        return new NodeCertificateOrderStatus(node, authority, otherThumbprint, able, claim, stuck, history);
+    }
+
+    IssuanceHistory historyOf(CertificateDomains names) {
+        return history.getOrDefault(names, IssuanceHistory.EMPTY);
+    }
+
+    /** Returns the sentence for an operator while this node orders the certificate. */
+    Optional<String> activity(CertificateDomains names, Instant now) {
+        return claimOf(names, now)
+                .map(held -> node + " is requesting it"
+                        + Optional.ofNullable(held.findings().get(names))
+                                .map(found -> ", but " + found)
+                                .orElse(""));
+    }
+
+    Optional<OrderInProgressAnnouncement> claimOf(CertificateDomains names, Instant now) {
+        return claim.filter(held -> held.has(names) && now.isBefore(held.end()));
+    }
+
+    /**
+     * Returns the hash by which nodes are sorted to decide which orders a certificate first. It differs for each
+     * certificate, which spreads the orders over the nodes.
+     */
+    String place(CertificateDomains names) {
+        return HexFormat.of().formatHex(Sha256.digest().digest((names + " " + node).getBytes(StandardCharsets.UTF_8)));
+    }
+}

@@ -1,0 +1,414 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.SocketAdminAccessStatus;
+import org.bolabaden.outrider.apply.haproxy.socket.SocketMisconfiguration;
+import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.TrackedFault;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a running HAProxy as the latest {@link Plan} wants it, from one thread of its own. Level-triggered: it compares
+ * on each new plan, every two seconds, and as soon as another worker answers, and trusts no earlier command.
+ *
+ * <p>Stopping it changes no rendered server's state, and gives the {@link ForcedDownServers} back to HAProxy.
+ */
+public final class HaproxyReconcileLoop implements Stage {
+    private static final long NO_WORKER = 0;
+    // The thread counts as stuck if one round takes longer. A round can have dozens of exchanges with HAProxy, each of
+    // up to a second.
+    private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
+    private static final Duration LAST_EXCHANGE = Duration.ofSeconds(3);
+
+    private final EventSink events;
+    private final ClockAndSleeper ticks;
+    private final ReconcileMetricsListener listener;
+    private final FirstMeeting meeting;
+    private final PrimaryFailoverListener primaryListener;
+    private final HaproxyReconciler stateSync;
+    private final SocketAdminAccessStatus access;
+    private final TrackedFault unreachable;
+    private final PeriodicWorker worker;
+    private final LatestHaproxyState reading = new LatestHaproxyState();
+    private final HaproxyWorkerPidTracker workerWatch = new HaproxyWorkerPidTracker(this::wake);
+    private final CombinedStateAndStatsPoll sharedReading = new CombinedStateAndStatsPoll(this::wake);
+    private final AtomicReference<@Nullable PendingDesiredState> waiting = new AtomicReference<>();
+    private final AtomicBoolean looking = new AtomicBoolean();
+    // The worker that a reload waits for; a reading is not repeated for one that follows the plan already.
+    private volatile long awaited = NO_WORKER;
+    private volatile @Nullable AppliedDesiredStateVersion proof;
+    private volatile long followedBy = NO_WORKER;
+    private volatile long delivered;
+    private volatile boolean stopped;
+    private volatile boolean up;
+    private volatile Optional<DryRunCommandReporter> withheld = Optional.empty();
+
+    // Only the applier's thread uses the fields from here on.
+    private final HaproxyPollSchedule schedule;
+    private final StartupTrafficGate startWait;
+    private @Nullable PendingDesiredState current;
+    private boolean met;
+    private long outdated;
+    private boolean tried;
+    private boolean proven;
+    private long workerPid = NO_WORKER;
+    private long readAt;
+
+    /** Receives HAProxy's state once, when it first answers and before it gets any command. */
+    @FunctionalInterface
+    public interface FirstMeeting {
+        /**
+         * Receives HAProxy's state from before Outrider sent it any command.
+         *
+         * @return the sequence of the last plan that may have been made without this state, and so is not applied; 0 if
+         *     there is none
+         */
+        long met(ActualState found);
+    }
+
+    /**
+     * Creates the applier; {@link #start()} begins the work.
+     *
+     * @param configuration tells which options an added server needs
+     * @param primaryListener is told of changes in the pools in which only one server may have sessions
+     */
+    public HaproxyReconcileLoop(
+            RuntimeSocket socket,
+            HaproxyConfigLocator configuration,
+            ServerOverridesBeforeRestart earlier,
+            EventSink events,
+            ReconcileMetricsListener listener,
+            FirstMeeting meeting,
+            PrimaryFailoverListener primaryListener,
+            ClockAndSleeper ticks) {
+        this.ticks = ticks;
+        this.schedule = new HaproxyPollSchedule(ticks);
+        this.startWait = new StartupTrafficGate(socket);
+        this.events = events;
+        this.listener = listener;
+        this.meeting = meeting;
+        this.primaryListener = primaryListener;
+        this.stateSync =
+                new HaproxyReconciler(socket, configuration, earlier, events, listener, primaryListener, ticks);
+        this.access = new SocketAdminAccessStatus(socket);
+        this.unreachable = new TrackedFault(events);
+        this.worker = new PeriodicWorker(
+                "haproxy-applier",
+                LONGEST_TURN,
+                Duration.ofNanos(HaproxyPollSchedule.FULL_PASS),
+                LAST_EXCHANGE,
+                () -> {
+                    turn();
+                    return Duration.ofNanos(asked() ? 0 : timeToNextRun());
+                },
+                // The loop goes on after an exception, since HAProxy would otherwise keep its state for good.
+                bug -> events.emit(Event.error("haproxy_applier_fault").reason(bug.toString())));
+    }
+
+    /** Returns the last plan with HAProxy's state after it; empty before the first plan, or if HAProxy is gone. */
+    public Optional<DesiredAndActualState> comparison() {
+        return reading.exists() ? stateSync.comparison() : Optional.empty();
+    }
+
+    /** Submits the plan to apply; it supersedes any plan that is still waiting. Never blocks. */
+    public void submit(Plan plan) {
+        submit(plan, ticks.nanos());
+    }
+
+    /**
+     * Submits the plan to apply; it supersedes any plan that is still waiting. Never blocks.
+     *
+     * @param causedAtNanos the {@link System#nanoTime()} of the change that caused the plan, such as a verdict
+     */
+    public void submit(Plan plan, long causedAtNanos) {
+        waiting.accumulateAndGet(new PendingDesiredState(plan, causedAtNanos), PendingDesiredState::newest);
+        wake();
+    }
+
+    /** Returns HAProxy's state as last read; empty if it was never read, or is gone. */
+    public Optional<ActualState> actual() {
+        return reading.statistics().map(HaproxyStats::state);
+    }
+
+    /** Returns the plan that is proven to be in force; empty if the worker or the plan is new, or HAProxy is gone. */
+    public Optional<AppliedDesiredStateVersion> proven() {
+        return Optional.ofNullable(proof);
+    }
+
+    public LatestHaproxyState reading() {
+        return reading;
+    }
+
+    public HaproxyWorkerPidTracker workerWatch() {
+        return workerWatch;
+    }
+
+    public CombinedStateAndStatsPoll sharedReading() {
+        return sharedReading;
+    }
+
+    public Optional<SocketMisconfiguration> socketFault() {
+        return access.fault()
+                .filter(fault -> withheld.isEmpty() || fault.type() != SocketMisconfiguration.Type.BELOW_ADMIN);
+    }
+
+    /** Makes the applier send no command, and say what it would have sent. Call it before the start. */
+    public void onlyObserve() {
+        withheld = Optional.of(new DryRunCommandReporter(events));
+    }
+
+    /** Returns what was not sent; empty unless the applier only observes. */
+    public Optional<DryRunCommandReporter> withheld() {
+        return withheld;
+    }
+
+    /** Returns true if this worker was proven to match a plan, even if newer plans exist. */
+    public boolean followed(long pid) {
+        return followedBy == pid;
+    }
+
+    /**
+     * Notes that the files of all plans up to this number are live, or have failed. A backend or server that HAProxy
+     * still lacks will not come with a reload, and is reported. Never blocks.
+     */
+    public void filesWritten(long sequence) {
+        delivered = sequence;
+    }
+
+    /** Makes the applier read HAProxy at once, as is needed after a reload. Never blocks. */
+    public void look() {
+        lookFor(NO_WORKER);
+    }
+
+    /** Makes the applier read HAProxy at once, unless a reading under way proves that this worker follows the plan. Never blocks. */
+    public void lookFor(long pid) {
+        awaited = pid;
+        looking.set(true);
+        wake();
+    }
+
+    /** Wakes the applier's thread, unless HAProxy is silent: then it is not asked before the next retry. */
+    private void wake() {
+        if (reading.exists()) {
+            worker.wake();
+        }
+    }
+
+    /** Runs one turn of the applier: the work that is due, or was requested since the last turn. */
+    void turn() {
+        Optional<CombinedStateAndStatsPoll.Answers> shared = sharedReading.collect();
+        try {
+            workerWatch.throwTimeout();
+            step(ticks.nanos(), shared);
+            if (!stateSync.renewHolds()) {
+                fullPass();
+            }
+            if (sharesReadings()) {
+                sharedReading.order(ticks.nanos() + schedule.nanosToFullPass());
+            }
+        } catch (IOException gone) {
+            lost(gone);
+        }
+    }
+
+    /** Returns the nanoseconds until HAProxy must next be polled: for its pid, for its full state, or as a retry. */
+    long timeToNextRun() {
+        if (!up) {
+            return HaproxyPollSchedule.RETRY;
+        }
+        if (sharesReadings()) {
+            return schedule.nanosToOwnReading();
+        }
+        return isWatched() ? schedule.nanosToFullPass() : schedule.nanosToNext();
+    }
+
+    private boolean isWatched() {
+        return workerWatch.covers(workerPid) && !stateSync.holdsServers();
+    }
+
+    /** A full reading of many servers would hold up the passive checks. */
+    private boolean sharesReadings() {
+        return isWatched()
+                && !schedule.isReplaying()
+                && reading.bound().size() <= CombinedStateAndStatsPoll.FEW_SERVERS;
+    }
+
+    /** Returns true if a plan or a reading is waiting. While HAProxy is silent, neither is a reason to retry sooner. */
+    boolean asked() {
+        return up && (waiting.get() != null || looking.get());
+    }
+
+    private void step(long now, Optional<CombinedStateAndStatsPoll.Answers> shared) throws IOException {
+        PendingDesiredState next = upToDate(waiting.getAndSet(null));
+        if (next != null) {
+            current = current == null || tried ? next : PendingDesiredState.newest(current, next);
+            tried = false;
+            proven = false;
+            proof = null;
+        }
+        if (next != null && up && !looking.get() && schedule.mayDefer(now)) {
+            apply();
+        } else if (shared.isPresent() && next == null && !looking.get() && isWatched()) {
+            ActualState found = stateSync.take(ActualState.of(shared.get().tables()));
+            readAt = shared.get().askedAt();
+            fullPass(found, now);
+            primaryListener.read(found);
+        } else if (isAskedToLook() || !up || schedule.isFullPassDue(now)) {
+            fullPass();
+        } else if (schedule.isPidCheckDue(now) && anotherWorker()) {
+            fullPass();
+        } else if (next != null) {
+            apply();
+        }
+    }
+
+    private boolean isAskedToLook() {
+        return looking.getAndSet(false) && (awaited == NO_WORKER || awaited != followedBy);
+    }
+
+    private @Nullable PendingDesiredState upToDate(@Nullable PendingDesiredState submission) {
+        return submission == null || submission.plan().sequence() <= outdated ? null : submission;
+    }
+
+    private boolean anotherWorker() throws IOException {
+        schedule.pidChecked();
+        return stateSync.worker().pid() != workerPid;
+    }
+
+    private void fullPass() throws IOException {
+        long began = ticks.nanos();
+        ActualState found = stateSync.refresh();
+        readAt = ticks.nanos();
+        fullPass(found, began);
+    }
+
+    private void fullPass(ActualState found, long began) throws IOException {
+        if (!met) {
+            met = true;
+            outdated = meeting.met(found);
+            current = upToDate(current);
+        }
+        notice(found.worker());
+        boolean replay = schedule.isReplaying();
+        schedule.readInFull(found.servers().size());
+        if (replay) {
+            stateSync.invalidate();
+        }
+        boolean untouched = apply();
+        if (replay && untouched) {
+            schedule.replayedWithoutCommands(began);
+        }
+        found(found.worker());
+        access.answered(found.worker());
+    }
+
+    /** Makes HAProxy match the plan, and returns true if it did so without a command. */
+    private boolean apply() throws IOException {
+        PendingDesiredState wanted = current;
+        stateSync.delivered(delivered);
+        HaproxyReconciler.Outcome outcome = wanted == null ? null : sync(wanted.plan());
+        Optional<ActualState> now = stateSync.actual();
+        now.map(ActualState::worker).ifPresent(this::notice);
+        now.ifPresent(state -> reading.update(new HaproxyStats(state, stateSync.binding(), readAt)));
+        if (wanted == null || outcome == null) {
+            proof = new AppliedDesiredStateVersion(workerPid, 0);
+            followedBy = workerPid;
+            return false;
+        }
+        tried = true;
+        reading.compared(stateSync.binding());
+        // Do not count the plan as applied if a command was refused just after a reload. The refusal may have come from
+        // the old worker, which lacks the new servers.
+        boolean shown = outcome.proven() && !(outcome.refused() && schedule.isReplaying());
+        proof = shown ? new AppliedDesiredStateVersion(workerPid, wanted.plan().sequence()) : null;
+        followedBy = shown ? workerPid : followedBy;
+        if (shown) {
+            startWait.followed(wanted.plan());
+        }
+        if (!proven && shown) {
+            proven = true;
+            listener.applied(
+                    wanted.plan().sequence(), Duration.ofNanos(ticks.nanos() - wanted.causedAt()), outcome.commands());
+        }
+        return shown && outcome.commands() == 0 && !outcome.refused();
+    }
+
+    private HaproxyReconciler.Outcome sync(Plan plan) throws IOException {
+        return withheld.isPresent() ? stateSync.observe(plan, withheld.get()) : stateSync.converge(plan);
+    }
+
+    /** Detects a new worker, which knows none of the commands that the previous worker got. */
+    private void notice(WorkerInfo now) {
+        if (now.pid() == workerPid) {
+            return;
+        }
+        if (workerPid != NO_WORKER) {
+            events.emit(Event.info("haproxy_worker_changed").change(workerPid, now.pid()));
+            if (up) {
+                primaryListener.reloaded();
+            }
+        }
+        reading.workerEnded();
+        workerPid = now.pid();
+        proof = null;
+        followedBy = NO_WORKER;
+        schedule.workerChanged();
+        stateSync.invalidate();
+    }
+
+    private void found(WorkerInfo now) {
+        if (!up) {
+            up = true;
+            unreachable.ends();
+            listener.up();
+            events.emit(Event.info("haproxy_up").reason("HAProxy " + now.version() + " answers, worker " + now.pid()));
+        }
+    }
+
+    private void lost(IOException why) {
+        access.failed(why);
+        up = false;
+        if (!stopped) {
+            listener.down();
+            unreachable.begins(() -> Event.error("haproxy_down").reason(access.explain(why)));
+        }
+        stateSync.unanswered();
+        reading.fellSilent(stateSync.binding());
+        proof = null;
+    }
+
+    /** Stops the work, and waits for the exchange in flight to end. HAProxy's own checks decide from then on. */
+    @Override
+    public void close() {
+        stopped = true;
+        worker.close();
+        if (up && withheld.isEmpty()) {
+            up = false;
+            try {
+                stateSync.handBack();
+            } catch (IOException gone) {
+                // HAProxy is gone, so the health checks that we paused need no resuming: it restarts with them on.
+            }
+        }
+        stateSync.close();
+    }
+
+    @Override
+    public List<PeriodicWorker> workers() {
+        return List.of(worker);
+    }
+}

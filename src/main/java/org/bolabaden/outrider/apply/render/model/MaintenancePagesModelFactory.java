@@ -1,0 +1,240 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingHeaders;
+import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouteValidator;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
+import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
+import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
+import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+
+/**
+ * Derives the pages and routers of the closed sites from a plan. Pure.
+ *
+ * <p>A closing router stands above all others, so that a container which starts meanwhile gets no visitor. The site's own routers stay,
+ * and with them its certificate.
+ */
+record MaintenancePagesModelFactory(
+        Plan plan, NodeSettings settings, RouterCoexistenceRules beside, TraefikRules rules, List<ServiceModel> http) {
+    private static final String CHALLENGE =
+            "Method(`GET`) && PathRegexp(`^/[.]well-known/acme-challenge/[A-Za-z0-9_-]+$`)";
+
+    /** The requests of a site at one entry point. */
+    private record Entrance(String rule, String entryPoint, boolean tls, String options) {}
+
+    MaintenancePagesModel model() {
+        if (plan.closed().isEmpty()) {
+            return MaintenancePagesModel.NONE;
+        }
+        List<MaintenancePagesModel.Page> pages = new ArrayList<>();
+        List<MaintenancePagesModel.ClosingRouter> routers = new ArrayList<>();
+        plan.closed().forEach((service, closure) -> {
+            pages.add(MaintenancePagesModel.Page.of(service, closure.message()));
+            List<Entrance> entrances =
+                    withOtherEntryPoints(entrances(service, closure).toList(), new HostNameOrWildcard(closure.host()));
+            for (int index = 0; index < entrances.size(); index++) {
+                Entrance at = entrances.get(index);
+                String name = MaintenancePageSettings.router(service) + (index == 0 ? "" : ":" + index);
+                routers.add(new MaintenancePagesModel.ClosingRouter(
+                        name, service.value(), at.rule(), at.entryPoint(), at.tls(), at.options()));
+            }
+        });
+        return new MaintenancePagesModel(bind(), pages, routers);
+    }
+
+    /** A host's routers at an internal entry point, or for plain HTTP, may be part of no service. */
+    private List<Entrance> withOtherEntryPoints(List<Entrance> known, HostNameOrWildcard host) {
+        if (!HostName.isValid(host.text())) {
+            return known;
+        }
+        String rule = whole(host);
+        Stream<Entrance> others = Stream.of(
+                        beside.secureEntryPoints().stream(),
+                        beside.entryPoints().stream(),
+                        plan.forwarding().here().of(EntryPointScheme.HTTP).stream())
+                .flatMap(names -> names)
+                .distinct()
+                .filter(name -> known.stream().map(Entrance::entryPoint).noneMatch(name::equals))
+                .map(name -> at(name, beside.secureEntryPoints().contains(name), rule));
+        return Stream.concat(known.stream(), others).toList();
+    }
+
+    private static Entrance at(String entryPoint, boolean secure, String rule) {
+        return new Entrance(
+                secure ? HostToRegexpRewriter.write(rule, HostToRegexpRewriter.placeholder(TlsOptions.DEFAULT)) : rule,
+                entryPoint,
+                secure,
+                "");
+    }
+
+    private String whole(HostNameOrWildcard host) {
+        return narrowed(HostPatterns.matcher(host).text(), Stream.empty());
+    }
+
+    private String bind() {
+        boolean both = settings.templates().stream()
+                .map(Template::kind)
+                .toList()
+                .containsAll(List.of("builtin:traefik-http", "builtin:haproxy-tcp"));
+        return both
+                ? settings.discovery()
+                        .map(DiscoverySettings::hopBind)
+                        .orElse(DiscoverySettings.USUAL_HOP_BIND)
+                        .toString()
+                : "";
+    }
+
+    private Stream<Entrance> entrances(ServiceName name, MaintenancePageSettings closure) {
+        ServicePlan planned = plan.services().get(name);
+        if (planned == null) {
+            HostNameOrWildcard host = new HostNameOrWildcard(closure.host());
+            return HostName.isValid(host.domain()) && AdvertisedRouteValidator.isRule(closure.rule(), host)
+                    ? Stream.of(EntryPointScheme.values()).flatMap(scheme -> ofRemoved(closure, scheme).stream())
+                    : Stream.empty();
+        }
+        return planned.service()
+                .route()
+                .map(route -> route.variants().stream().flatMap(variant -> ofLabels(route, variant).stream()))
+                .orElseGet(() -> http.stream()
+                        .filter(model -> model.name().equals(name.value()))
+                        .flatMap(model -> ofWritten(planned.service(), model.routers())));
+    }
+
+    private Optional<Entrance> ofLabels(DiscoveredRoute route, ForwardingRouterSettings variant) {
+        String rule = !route.host().isPattern()
+                ? whole(route.host())
+                : narrowed(
+                        route.rule(),
+                        Stream.concat(
+                                openAbove(route.host().text(), route.rule(), variant.scheme(), variant.priority()),
+                                variant.except().stream()));
+        return PeerForwardingEntryPoint.of(variant.scheme(), route.here(), settings.traefik())
+                .map(at -> {
+                    HostMatcherSyntaxSelector.OfRoute tls = beside.forms()
+                            .ofRoute(
+                                    route.host(),
+                                    variant,
+                                    at,
+                                    variant.edges().isEmpty(),
+                                    settings.traefik().certificateResolver());
+                    return new Entrance(
+                            tls.form().rule(rule),
+                            at.entryPoint(),
+                            tls.own() || !tls.form().resolver().isEmpty(),
+                            tls.options());
+                });
+    }
+
+    private Optional<Entrance> ofRemoved(MaintenancePageSettings closure, EntryPointScheme scheme) {
+        HostNameOrWildcard host = new HostNameOrWildcard(closure.host());
+        String rule = !host.isPattern()
+                ? whole(host)
+                : narrowed(
+                        closure.rule(),
+                        Stream.concat(
+                                openAbove(
+                                        closure.host(),
+                                        closure.rule(),
+                                        scheme,
+                                        closure.rule().length()),
+                                wantedBelow(host)));
+
+        return PeerForwardingEntryPoint.of(scheme, plan.forwarding().here(), settings.traefik())
+                .map(found -> at(found.entryPoint(), scheme == EntryPointScheme.HTTPS, rule));
+    }
+
+    /** Returns the rules of the names that anything asks for below a pattern. */
+    private Stream<String> wantedBelow(HostNameOrWildcard pattern) {
+        return PlannedRouting.of(plan).names().rows().stream()
+                .map(row -> new HostNameOrWildcard(row.host()))
+                .filter(host -> host.isFull() && !host.equals(pattern) && pattern.covers(host.text()))
+                .map(host -> HostPatterns.matcher(host).text());
+    }
+
+    private Stream<Entrance> ofWritten(Service service, RoutersModel own) {
+        String taken = Stream.of(rules.ofNames(service), rules.ofPatterns(service))
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(" || "));
+        if (taken.isEmpty()) {
+            return Stream.empty();
+        }
+        String rule = narrowed(taken, namesBelowPatternsOf(service));
+        String secured = own.form().rule(rule);
+        Optional<String> https = settings.traefik().httpsEntryPoint();
+        Optional<String> plain = settings.traefik().httpEntryPoint();
+        Stream.Builder<Entrance> all = Stream.builder();
+        if (https.isPresent()) {
+            all.add(new Entrance(secured, https.get(), true, own.tlsOptions()));
+            plain.ifPresent(at -> all.add(new Entrance(rule, at, false, "")));
+        } else {
+            all.add(new Entrance(secured, plain.orElse(""), false, ""));
+        }
+        if (!own.twinEntryPoint().isEmpty()) {
+            all.add(new Entrance(secured, own.twinEntryPoint(), true, ""));
+        }
+        return all.build();
+    }
+
+    /** Returns the rules of the other applications that rank above a closed pattern. */
+    private Stream<String> openAbove(String host, String rule, EntryPointScheme scheme, int priority) {
+        return open().flatMap(service -> service.route().stream())
+                .filter(other ->
+                        new HostNameOrWildcard(host).covers(other.host().text())
+                                && !other.rule().equals(rule))
+                .filter(other -> other.variants().stream()
+                        .anyMatch(variant -> variant.scheme() == scheme && variant.priority() > priority))
+                .map(DiscoveredRoute::rule);
+    }
+
+    /** Returns the rules of the hosts that usually win over the service's patterns by their priority. */
+    private Stream<String> namesBelowPatternsOf(Service service) {
+        return open().flatMap(other -> other.route()
+                        .map(route -> Stream.of(new HostPattern(route.host().text())))
+                        .orElseGet(() -> other.hosts().stream()))
+                .filter(host ->
+                        !host.isWild() && service.hosts().stream().anyMatch(own -> own.isWild() && own.overlaps(host)))
+                .map(TraefikRules::like);
+    }
+
+    private Stream<Service> open() {
+        return plan.services().values().stream()
+                .map(ServicePlan::service)
+                .filter(service -> service.section() == ServicesYamlSection.HTTP
+                        && !plan.closed().containsKey(service.name()));
+    }
+
+    private String narrowed(String rule, Stream<String> ofOthers) {
+        return "(" + rule + ")"
+                + Stream.concat(ofOthers.distinct(), Stream.concat(Stream.of(CHALLENGE), checks().stream()))
+                        .map(other -> " && !(" + other + ")")
+                        .collect(Collectors.joining());
+    }
+
+    /** The nodes' checks still reach the containers, so that the site opens with the copies that work. */
+    private Optional<String> checks() {
+        return plan.forwarding().marks().all().stream()
+                .map(mark -> HopCountRouterRules.header(NodeForwardingHeaders.MARK, mark.header()))
+                .reduce((one, other) -> one + " || " + other)
+                .map(marked ->
+                        HopCountRouterRules.TWICE + " && HeaderRegexp(`User-Agent`, `^outrider/`) && (" + marked + ")");
+    }
+}

@@ -1,0 +1,381 @@
+package org.bolabaden.outrider.apply.traefik;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.render.model.HostMatcherSyntaxSelector;
+import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules;
+import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules.OfService;
+import org.bolabaden.outrider.apply.render.model.TraefikRules;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
+import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
+import org.bolabaden.outrider.support.names.HostName;
+
+/**
+ * Decides which of Outrider's routers may stand beside the user's routers in Traefik, so that no login is bypassed.
+ * Pure.
+ *
+ * <ul>
+ *   <li>A service that a router of the user's guards, at any of its host names, gets no router: neither at its names
+ *       nor the direct one. This holds after that router has gone, since a stopped container takes its router along.
+ *   <li>If the user's routers guard some paths, Outrider leaves these paths out and writes no direct router.
+ *   <li>If they guard nothing, they come first and Outrider's router takes the rest, unless services.yaml guards the
+ *       service: see {@link RouterPriorityPlanner}.
+ *   <li>A service whose middlewares name a login, or are set to an empty list, gets all its routers: the user has
+ *       decided.
+ * </ul>
+ */
+final class RouterCoexistencePlanner {
+    // The highest priority of a router that is meant to come last. Outrider's router for unknown hosts has 1.
+    static final int LAST = 2;
+
+    private final NodeSettings.Traefik settings;
+    private final UserTraefikConfiguration existing;
+
+    private final TraefikRules rules;
+    private final CatchAllShadowingResolver floor;
+    private final Map<String, List<UserDefinedRouter>> byHost = new HashMap<>();
+    private final List<UserDefinedRouter> wildcardRouters = new ArrayList<>();
+    private final List<Note> notes = new ArrayList<>();
+    private final Map<String, UserDefinedRouter> remembered = new LinkedHashMap<>();
+
+    private RouterCoexistencePlanner(
+            NodeSettings.Traefik settings,
+            UserTraefikConfiguration existing,
+            List<UserDefinedRouter> before,
+            Collection<Service> services) {
+        this.rules = new TraefikRules(services);
+        this.floor = new CatchAllShadowingResolver(existing, services);
+        this.settings = settings;
+        this.existing = existing;
+
+        Set<String> present =
+                existing.routers().stream().map(UserDefinedRouter::name).collect(Collectors.toSet());
+        Stream.concat(
+                        existing.routers().stream(),
+                        before.stream()
+                                .filter(router -> !present.contains(router.name()))
+                                .map(UserDefinedRouter::away))
+                .forEach(this::index);
+    }
+
+    /**
+     * The planned routers.
+     *
+     * @param notes messages for the operator
+     * @param remembered the user's routers that guard a service, which still count after they have gone
+     */
+    record Decision(RouterCoexistenceRules routers, List<Note> notes, List<UserDefinedRouter> remembered) {
+        Decision {
+            notes = List.copyOf(notes);
+            remembered = List.copyOf(remembered);
+        }
+    }
+
+    /**
+     * A message for the operator about the Traefik routers planned for a service.
+     *
+     * @param held true if Outrider does not serve the service, or a part of it, for this reason
+     */
+    record Note(String service, boolean held, String text) {}
+
+    /**
+     * Plans the routers of the HTTP services.
+     *
+     * @param before the user's routers that guarded a service when they were last seen
+     */
+    static Decision decide(
+            Collection<Service> services,
+            NodeSettings.Traefik settings,
+            UserTraefikConfiguration existing,
+            List<UserDefinedRouter> before) {
+        RouterCoexistencePlanner planner = new RouterCoexistencePlanner(settings, existing, before, services);
+        HostMatcherSyntaxSelector forms = new HostMatcherSyntaxSelector(
+                existing.entrances().tls(), existing.version().or(settings::version));
+        RouterTlsOptionsPlanner tls = new RouterTlsOptionsPlanner(existing, forms, settings, planner.notes::add);
+        Map<ServiceName, OfService> routers = new HashMap<>();
+        services.stream()
+                .filter(service -> service.section() == ServicesYamlSection.HTTP
+                        && service.route().isEmpty())
+                .forEach(service -> routers.put(service.name(), tls.complete(service, planner.of(service))));
+        return new Decision(
+                new RouterCoexistenceRules(
+                        settings.version().or(existing::version),
+                        existing.oldRules().map(old -> !old).orElse(false),
+                        existing.routers().stream().noneMatch(UserDefinedRouter::takesWhatIsLeft),
+                        existing.routers().stream()
+                                .mapToInt(UserDefinedRouter::priority)
+                                .reduce(existing.entrances().lowestRedirect(), Math::min),
+                        routers,
+                        planner::isGuarded,
+                        host -> planner.floor.above(List.of(host), ("Host(`" + host + "`)").length()),
+                        existing.entrances().names(),
+                        existing.entrances().secure(),
+                        existing.takenNames(),
+                        twins(services, existing),
+                        forms),
+                planner.notes,
+                List.copyOf(planner.remembered.values()));
+    }
+
+    private static Map<ServiceName, String> twins(Collection<Service> services, UserTraefikConfiguration existing) {
+        return existing.entrances()
+                .httpsEntryPoint()
+                .map(httpsEntryPoint -> services.stream()
+                        .filter(service -> service.section() == ServicesYamlSection.HTTP
+                                && service.route().isEmpty())
+                        .filter(httpsEntryPoint::isFreeFor)
+                        .collect(Collectors.toMap(Service::name, any -> httpsEntryPoint.entryPoint())))
+                .orElse(Map.of());
+    }
+
+    private void index(UserDefinedRouter router) {
+        if (router.rule().takesUnnamedHosts()) {
+            wildcardRouters.add(router);
+        } else {
+            router.rule()
+                    .hosts()
+                    .forEach(host -> byHost.computeIfAbsent(host, none -> new ArrayList<>())
+                            .add(router));
+        }
+    }
+
+    /**
+     * Returns the user's routers that take requests for a host. A router for every host counts only if it guards all
+     * requests.
+     */
+    private Stream<UserDefinedRouter> at(String host) {
+        return Stream.concat(byHost.getOrDefault(host, List.of()).stream(), wildcardRouters.stream())
+                .filter(router -> router.rule().reach(host) != RuleHostCoverage.NOTHING)
+                .filter(router -> !router.takesEveryHost() || (router.isCatchAll() && isGuard(router)));
+    }
+
+    private boolean isGuard(UserDefinedRouter router) {
+        return existing.guards(router);
+    }
+
+    private boolean isGuarded(String host) {
+        return at(host).anyMatch(this::isGuard);
+    }
+
+    private OfService of(Service service) {
+        Set<String> hosts = hosts(service);
+        Map<UserDefinedRouter, RuleHostCoverage> taking = new LinkedHashMap<>();
+        for (String host : hosts) {
+            at(host).forEach(router -> taking.merge(router, router.rule().reach(host), RuleHostCoverage::or));
+        }
+        List<String> middlewares = Stream.concat(
+                        settings.middlewares().stream(),
+                        service.middlewares().stream().flatMap(List::stream))
+                .distinct()
+                .toList();
+        boolean login = existing.guards(qualified(middlewares))
+                || service.site().access().users().isPresent()
+                || service.site().access().forward().isPresent();
+        boolean decided = login || service.middlewares().filter(List::isEmpty).isPresent();
+        missing(service, middlewares);
+        Optional<UserDefinedRouter> ownTls = taking.keySet().stream()
+                .filter(router -> router.ownTls() && router.present())
+                .findFirst();
+        if (ownTls.isPresent()) {
+            return held(service, ownTls.get(), true);
+        }
+        if (decided) {
+            return rankedRouters(service, hosts, taking.keySet(), List.of(), middlewares, !login);
+        }
+        boolean open = taking.entrySet().stream()
+                .anyMatch(entry -> entry.getValue() == RuleHostCoverage.ALL
+                        && entry.getKey().present()
+                        && !isGuard(entry.getKey())
+                        && !existing.redirects(entry.getKey().middlewares()));
+        Optional<UserDefinedRouter> guard = taking.entrySet().stream()
+                .filter(entry -> guardsAll(entry.getKey(), entry.getValue(), open))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .or(() -> siblings(hosts)
+                        .flatMap(host -> at(host).filter(router ->
+                                isGuard(router) && router.rule().reach(host) == RuleHostCoverage.ALL))
+                        .findFirst());
+        if (guard.isPresent()) {
+            return held(service, guard.get(), false);
+        }
+        return beside(service, hosts, taking, middlewares);
+    }
+
+    /**
+     * Returns true if Outrider must leave the whole host to this router of the user's. That is so if the router guards
+     * every path, or is a guard whose rule Outrider cannot exclude from its own. It is also so if the router matches by
+     * a condition such as the client's address, unless it redirects or an unguarded router serves the whole host anyway
+     * ({@code open}).
+     */
+    private boolean guardsAll(UserDefinedRouter router, RuleHostCoverage reach, boolean open) {
+        boolean guard = isGuard(router);
+        return (guard && reach == RuleHostCoverage.ALL)
+                || (reach == RuleHostCoverage.SOME && !open && !existing.redirects(router.middlewares()))
+                || (guard && !isExcludable(router));
+    }
+
+    private static boolean isExcludable(UserDefinedRouter router) {
+        return Rule.fault(router.text(), Protocol.HTTP).isEmpty();
+    }
+
+    private OfService beside(
+            Service service,
+            Set<String> hosts,
+            Map<UserDefinedRouter, RuleHostCoverage> taking,
+            List<String> middlewares) {
+        List<UserDefinedRouter> guarding =
+                taking.keySet().stream().filter(this::isGuard).toList();
+        guarding.forEach(this::remember);
+        if (!guarding.isEmpty()) {
+            notes.add(new Note(
+                    service.name().value(),
+                    true,
+                    "has paths that " + guarding.getFirst().shown()
+                            + " protects. To keep clients from bypassing that router, Outrider does not serve"
+                            + " these paths or the service's node-specific"
+                            + " host name; "
+                            + remedy(guarding.getFirst())));
+        }
+        return rankedRouters(service, hosts, taking.keySet(), guarding, middlewares, guarding.isEmpty());
+    }
+
+    private OfService rankedRouters(
+            Service service,
+            Set<String> hosts,
+            Collection<UserDefinedRouter> taking,
+            List<UserDefinedRouter> guarding,
+            List<String> middlewares,
+            boolean harmless) {
+        List<String> except = Stream.concat(
+                        guarding.stream().map(UserDefinedRouter::text), guardedWithin(service, hosts).stream())
+                .toList();
+        int length = new OfService(true, true, true, 0, except, middlewares)
+                .rule(rules.ofNames(service))
+                .length();
+        RouterPriorityPlanner.Rank rank =
+                new RouterPriorityPlanner(service, hosts, taking, existing, notes::add).rank(length);
+        int priority = Math.max(rank.priority(), floor.above(hosts, rank.priority() == 0 ? length : rank.priority()));
+        return new OfService(true, guarding.isEmpty(), harmless && rank.alone(), priority, except, middlewares);
+    }
+
+    /**
+     * Returns rules for the hosts to exclude from the service's wildcards because a router of the user's guards them. A
+     * wildcard would otherwise serve such a host without its login while its container is stopped.
+     */
+    private List<String> guardedWithin(Service service, Set<String> own) {
+        List<String> guarded = service.hosts().stream()
+                .filter(HostPattern::isWild)
+                .flatMap(pattern -> byHost.keySet().stream().filter(pattern::takes))
+                .filter(host -> !own.contains(host) && HostName.isValid(host) && isGuarded(host))
+                .distinct()
+                .sorted()
+                .toList();
+        guarded.forEach(host -> at(host).filter(this::isGuard).forEach(this::remember));
+        return guarded.stream().map(HostPattern::new).map(TraefikRules::like).toList();
+    }
+
+    private OfService held(Service service, UserDefinedRouter guard, boolean byTls) {
+        remember(guard);
+        String why = byTls
+                ? "your router has TLS options, which Traefik would drop if Outrider added a second router"
+                        + " for the same host; remove your"
+                        + " router to have Outrider serve the site"
+                : remedy(guard);
+        // If services.yaml guards some paths of the host, requests for them are refused, since the user's router lacks
+        // that guard.
+        boolean refused =
+                new RouterPriorityPlanner(service, hosts(service), List.of(), existing, notes::add).guardsPaths();
+        notes.add(new Note(
+                service.name().value(),
+                true,
+                (refused
+                                ? "refuses all requests for its protected paths, because its host is reserved for "
+                                : "is" + " reserved for ")
+                        + guard.shown() + (isGone(guard) ? ", which is gone," : "")
+                        + " so that no client can bypass that router's protection; " + why));
+        return new OfService(
+                false, false, false, refused ? RouterCoexistenceRules.ABOVE_LABELS : 0, List.of(), List.of());
+    }
+
+    /**
+     * Returns true if a remembered router is known to be gone. Without the API, a router from labels may well still be
+     * there.
+     */
+    private boolean isGone(UserDefinedRouter router) {
+        return !router.present() && (existing.all() || router.name().endsWith("@" + FileConfigParser.PROVIDER));
+    }
+
+    private static String remedy(UserDefinedRouter router) {
+        if (router.isGuessed()) {
+            return "Outrider cannot read the file that defines the router, so it assumes that the router requires"
+                    + " authentication; set traefik.api in"
+                    + " watcher.yaml or, if the site is public,"
+                    + " set 'middlewares: []' for the service in services.yaml";
+        }
+        if (!router.unknownKeys().isEmpty()) {
+            return "Outrider does not know the router's setting " + String.join(", ", router.unknownKeys())
+                    + ", which may restrict access; upgrade Outrider or, if the site is public,"
+                    + " set 'middlewares: []' for the service in services.yaml";
+        }
+        if (router.tcpGuard().isPresent()) {
+            return "that router has " + router.tcpGuard().get()
+                    + ", which clients could bypass because Traefik would match Outrider's router first;"
+                    + " in services.yaml, give the service its"
+                    + " own authentication, or set 'middlewares: []' if the site is public";
+        }
+        List<String> named = router.middlewares();
+        return "to have Outrider serve the site too, edit the service in services.yaml and set middlewares: "
+                + (named.isEmpty() ? "[] if the site is public" : named + ", or [] if the site is public");
+    }
+
+    private void remember(UserDefinedRouter router) {
+        if (!router.isGuessed()) {
+            remembered.put(router.name(), router);
+        }
+    }
+
+    private void missing(Service service, List<String> middlewares) {
+        qualified(middlewares).stream()
+                .filter(name -> existing.all() && !existing.middlewares().containsKey(name))
+                .forEach(name -> notes.add(new Note(
+                        service.name().value(),
+                        true,
+                        "needs the middleware '" + name
+                                + "', which Traefik does not have, so Traefik does not serve it:"
+                                + " define it, or take it out of middlewares")));
+    }
+
+    static List<String> qualified(List<String> middlewares) {
+        return middlewares.stream()
+                .map(name -> ConfigElement.qualified(name, FileConfigParser.PROVIDER))
+                .toList();
+    }
+
+    private static Set<String> hosts(Service service) {
+        return service.hosts().stream()
+                .map(host -> HostPattern.sample(host.text()))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** Returns each host with {@code www.} added in front, or removed. */
+    private static Stream<String> siblings(Set<String> hosts) {
+        return hosts.stream().map(host -> host.startsWith("www.") ? host.substring(4) : "www." + host);
+    }
+}

@@ -1,0 +1,31 @@
+package org.bolabaden.outrider.cli.change;
+
+import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
+import org.bolabaden.outrider.cli.text.RedisPrimaryText;
+import org.bolabaden.outrider.report.api.json.PrimaryJson;
+import org.bolabaden.outrider.report.api.json.ServiceJson;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code outrider forget-primary SERVICE} makes this node drop its saved primary and follow the Sentinels. */
+@Command(
+        name = "forget-primary",
+        description = "Forgets this node's saved Redis primary, and follows the one that the Sentinels name now.")
+public final class ClearSavedRedisPrimaryCommand extends JsonOutputBaseCommand {
+    @Parameters(paramLabel = "SERVICE", description = "The service whose primary is forgotten")
+    private String service = "";
+
+    @Override
+    public Integer call() throws Exception {
+        SidecarClient sidecar = sidecar();
+        sidecar.delete("/api/v1/primaries/" + SidecarClient.encode(service));
+        ServiceJson.Service now =
+                sidecar.get("/api/v1/services/" + SidecarClient.encode(service), ServiceJson.Service.class);
+        boolean offered = now.primary().flatMap(PrimaryJson.Primary::backend).isPresent();
+        return tell(now, offered, terminal -> {
+            terminal.say("this node has forgotten the saved primary of " + now.name());
+            now.primary().ifPresent(primary -> RedisPrimaryText.explain(terminal, primary));
+        });
+    }
+}

@@ -1,0 +1,48 @@
+package org.bolabaden.outrider.cli.change;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.health.drain.DrainRequest;
+import org.bolabaden.outrider.report.api.json.DrainsJson;
+import org.bolabaden.outrider.report.verdict.RedeployAlertSuppression;
+
+/** The drains that failed or interrupted redeployments have left on this node. They outlast a container that has crashed. Pure. */
+record DrainsLeftByFailedRedeploys(List<DrainsJson.Drain> all) {
+
+    static DrainsLeftByFailedRedeploys of(List<DrainsJson.Drain> drains, NodeName self) {
+        return new DrainsLeftByFailedRedeploys(drains.stream()
+                .filter(drain -> drain.kind().equals("backend") && drain.by().equals(self.value()))
+                .filter(drain -> drain.reason()
+                        .filter(why -> why.equals(RedeployAlertSuppression.REDEPLOY)
+                                || why.startsWith(RedeployAlertSuppression.BROKEN_RELEASE))
+                        .isPresent())
+                .toList());
+    }
+
+    /** Returns the reason for a failed release. It has the name that the user typed, which Traefik forgets with the container. */
+    static String reason(String name) {
+        String reason = RedeployAlertSuppression.BROKEN_RELEASE + " of " + name;
+        return reason.substring(0, Math.min(reason.length(), DrainRequest.LONGEST_TEXT));
+    }
+
+    /** Returns the drained backends of that name or those services, and the others that failed in the same redeployment. */
+    List<String> backends(String name, Set<String> services) {
+        Set<String> reasons = new HashSet<>(Set.of(reason(name)));
+        all.stream()
+                .filter(drain -> services.contains(service(drain.target())))
+                .flatMap(drain -> drain.reason().stream())
+                .filter(why -> why.startsWith(reason("")))
+                .forEach(reasons::add);
+        return all.stream()
+                .filter(drain -> services.contains(service(drain.target()))
+                        || reasons.contains(drain.reason().orElse("")))
+                .map(DrainsJson.Drain::target)
+                .toList();
+    }
+
+    static String service(String backend) {
+        return backend.substring(0, backend.indexOf('/'));
+    }
+}

@@ -1,0 +1,170 @@
+package org.bolabaden.outrider.cli.everyday;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.bolabaden.outrider.cli.client.ApiJsonMapper;
+import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
+import org.bolabaden.outrider.cli.offline.BackendHealthSnapshot;
+import org.bolabaden.outrider.cli.offline.CurrentDrainsLoader;
+import org.bolabaden.outrider.cli.offline.LoadedConfiguration;
+import org.bolabaden.outrider.cli.offline.OneShotHealthCheck;
+import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.cli.text.ConnectFromContainerHint;
+import org.bolabaden.outrider.cli.text.DiscoveredRouteText;
+import org.bolabaden.outrider.cli.text.RedisPrimaryText;
+import org.bolabaden.outrider.cli.text.RequestTraceText;
+import org.bolabaden.outrider.cli.text.StatusTable;
+import org.bolabaden.outrider.config.registry.HostPathRoute;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.health.drain.DrainTargetParser;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.RiseFallThresholds;
+import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
+import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.report.api.json.BackendTrafficDetails;
+import org.bolabaden.outrider.report.api.json.NameJson;
+import org.bolabaden.outrider.report.api.json.ServiceJson;
+import org.bolabaden.outrider.report.api.json.StatusJson;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code outrider explain HOST} shows which backends serve a host name or service, and the steps that a visitor takes. */
+@Command(name = "explain", description = "Shows which backends serve a host name or service on this node, and why.")
+public final class ExplainRoutingCommand extends JsonOutputBaseCommand {
+    @Parameters(arity = "1", paramLabel = "HOST", description = "A service, or a host name with or without a path")
+    private String host = "";
+
+    @Override
+    public Integer call() throws Exception {
+        SidecarClient sidecar = sidecar();
+        JsonNode response;
+        Optional<SuspectedPartition> isolation = Optional.empty();
+        Optional<NameJson> steps = Optional.empty();
+        try {
+            StatusJson.Status status = sidecar.get("/api/v1/status", StatusJson.Status.class);
+            status.registry().error().map(LoadedConfiguration::lastGoodIsUsed).ifPresent(terminal()::remark);
+            isolation = status.isolation();
+            steps = steps(sidecar);
+            if (steps.filter(name -> name.service().isEmpty()).isPresent()) {
+                NameJson unserved = steps.get();
+                return tell(unserved, false, terminal -> RequestTraceText.print(terminal, unserved));
+            }
+            response = sidecar.get("/api/v1/services/" + SidecarClient.encode(host));
+        } catch (SidecarClient.NotRunningException notRunning) {
+            LoadedConfiguration configured = LoadedConfiguration.load(files(), terminal()::remark);
+            Service found = HostPathRoute.find(configured.registry().services().values(), host)
+                    .orElseThrow(() ->
+                            new IOException(DrainTargetParser.noService(host, configured.registry()), notRunning));
+            terminal().remark("no sidecar runs here, so each backend is checked once now:");
+            response = ApiJsonMapper.tree(checkNow(configured, found, terminal().err()));
+        }
+        ServiceJson.Service service = ApiJsonMapper.read(response, ServiceJson.Service.class);
+        Optional<SuspectedPartition> cut = isolation;
+        Optional<NameJson> visit = steps;
+        if (visit.isPresent() && response instanceof ObjectNode fields) {
+            fields.set("steps", ApiJsonMapper.tree(visit.get().steps()));
+            visit.get().curl().ifPresent(command -> fields.put("curl", command));
+        }
+        return tell(response, !service.serving().isEmpty(), terminal -> {
+            StatusTable.printIsolation(terminal, cut);
+            print(terminal, service);
+            visit.ifPresent(name -> RequestTraceText.print(terminal, name));
+        });
+    }
+
+    /** Returns a visitor's steps; empty for a service without a host name, and from the sidecar of an earlier release. */
+    private Optional<NameJson> steps(SidecarClient sidecar) throws IOException {
+        try {
+            return Optional.of(
+                    sidecar.await("/api/v1/names/" + SidecarClient.encode(host) + "?ask=true", NameJson.class));
+        } catch (SidecarClient.RefusedException none) {
+            return Optional.empty();
+        }
+    }
+
+    private static ServiceJson.Service checkNow(LoadedConfiguration configured, Service service, PrintWriter err)
+            throws Exception {
+        Instant now = Instant.now();
+        Map<BackendId, BackendHealth> health = new HashMap<>();
+        Map<BackendId, BackendVerdict> verdicts = new HashMap<>();
+        OneShotHealthCheck.check(configured, service.backends(), err).forEach((backend, result) -> {
+            BackendHealth judged = BackendHealth.unverified(now).after(result, now, new RiseFallThresholds(1, 1));
+            health.put(backend.id(), judged);
+            verdicts.put(backend.id(), judged.verdict());
+        });
+        Registry all = configured.registry();
+        Registry alone = new Registry(all.version(), all.nodes(), Map.of(service.name(), service), false);
+        Plan plan = BackendHealthSnapshot.plan(
+                configured.settings(), alone, verdicts, CurrentDrainsLoader.kept(configured.settings()));
+        return ServiceJson.service(
+                Objects.requireNonNull(plan.services().get(service.name())),
+                health,
+                BackendsReceivingTraffic.Served.AS_PLANNED,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                BackendTrafficDetails.Source.NOTHING);
+    }
+
+    private static void print(Terminal terminal, ServiceJson.Service service) {
+        PrintWriter out = terminal.out();
+        out.println(terminal.strong(service.name())
+                + (service.serving().isEmpty() ? terminal.bad(StatusTable.down(service)) : " is served by"));
+        StatusTable.printNotes(terminal, service.panic(), service.muted());
+        service.discovered().ifPresent(route -> out.println(terminal.faint("  " + DiscoveredRouteText.origin(route))));
+        for (ServiceJson.Backend backend : service.backends()) {
+            String line = "%s %-40s %-6s weight %3d  on %s: %s"
+                    .formatted(
+                            backend.serving() ? "→" : " ",
+                            backend.backend(),
+                            backend.state(),
+                            backend.weight(),
+                            backend.node(),
+                            backend.planReason()
+                                    + muted(service, backend)
+                                    + backend.planRule()
+                                            .map(" (rule: %s)"::formatted)
+                                            .orElse(""));
+            out.println(
+                    backend.serving() && backend.failing().isEmpty()
+                            ? terminal.good(line)
+                            : StatusJson.isAbsent(backend) ? terminal.faint(line) : line);
+            backend.out().ifPresent(proxy -> out.println(terminal.bad("    but: " + proxy.reason())));
+            out.println(terminal.faint("    " + verdict(backend)));
+            backend.lastCheck()
+                    .flatMap(ServiceJson.LastCheck::said)
+                    .ifPresent(said -> out.println(terminal.faint("    its last check said: " + said)));
+        }
+        RedisPrimaryText.explain(terminal, service);
+        service.fromContainers().ifPresent(access -> {
+            out.println(terminal.strong("From a container on any node:"));
+            ConnectFromContainerHint.print(terminal, access);
+        });
+    }
+
+    /** Describes a backend's verdict: its status, how long it has held, and the reason. */
+    private static String verdict(ServiceJson.Backend backend) {
+        String age = backend.since().isPresent() ? " for " + StatusTable.since(backend) : "";
+        return StatusTable.health(backend) + age + ": " + backend.reason();
+    }
+
+    private static String muted(ServiceJson.Service service, ServiceJson.Backend backend) {
+        return backend.muted()
+                .filter(why ->
+                        service.muted().isEmpty() && !backend.planReason().contains(why))
+                .map(why -> "; events muted: " + why)
+                .orElse("");
+    }
+}

@@ -1,0 +1,94 @@
+package org.bolabaden.outrider.cli.external;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.dns.DnsStatus;
+import org.bolabaden.outrider.apply.dns.RecordSetPlan;
+import org.bolabaden.outrider.apply.dns.ZoneRecord;
+import org.bolabaden.outrider.apply.dns.update.ZoneChangePreview;
+import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
+import org.bolabaden.outrider.cli.offline.CurrentDrainsLoader;
+import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
+import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.report.api.json.DnsJson;
+import picocli.CommandLine.Command;
+
+/** {@code outrider dns plan} shows which records of the zone would be changed now, and why. */
+@Command(
+        name = "plan",
+        description = {
+            "Shows what would change in the DNS zone, and why. Changes nothing.",
+            "Exit code 1 if a record needs a change."
+        })
+final class DnsChangePreviewCommand extends JsonOutputBaseCommand {
+    @Override
+    public Integer call() throws Exception {
+        ConfigurationDirectory files = files();
+        NodeSettings settings = files.settings();
+        DnsSettings dns = settings.dns()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "watcher.yaml has no 'dns:' section, so this node manages no DNS records"));
+        boolean drained = isDrained(files, settings);
+        DnsStatus status = ProgressSpinner.during(terminal(), "reading the zone", () -> {
+            try (CliVertxInstance vertx = new CliVertxInstance()) {
+                return ZoneChangePreview.of(
+                        dns,
+                        settings.node().value(),
+                        drained,
+                        () -> deadEdge(settings),
+                        System.getenv(),
+                        vertx.vertx());
+            }
+        });
+        return tell(DnsJson.dns(status), status.isRight(), terminal -> print(terminal, settings, status));
+    }
+
+    /** Returns whether this node is drained according to the saved drains. Unreadable files count as not drained. */
+    private static boolean isDrained(ConfigurationDirectory files, NodeSettings settings) {
+        try {
+            Drains drains = CurrentDrainsLoader.kept(settings);
+            Registry registry = drains.isEmpty() ? Registry.EMPTY : files.registry(settings);
+            return drains.ofNode(name -> registry.isSelf(name, settings.node()));
+        } catch (IOException | ConfigurationException unreadable) {
+            return false;
+        }
+    }
+
+    /** Returns why the running sidecar takes its proxies for dead. */
+    private static Optional<String> deadEdge(NodeSettings settings) {
+        try {
+            return Optional.ofNullable(
+                    new SidecarClient(settings).get("/api/v1/dns").path("edge").textValue());
+        } catch (IOException notRunning) {
+            return Optional.empty();
+        }
+    }
+
+    private static void print(Terminal terminal, NodeSettings settings, DnsStatus status) {
+        PrintWriter out = terminal.out();
+        out.println(terminal.strong(settings.node().value()) + "  " + status.provider());
+        status.edge().ifPresent(why -> out.println(terminal.bad("this node's own proxies do not answer: " + why)));
+        for (DnsStatus.OfSet set : status.sets()) {
+            RecordSetPlan plan = set.plan();
+            String symbol = plan.standing().isRight() ? terminal.good("✔") : terminal.bad("✘");
+            out.printf(
+                    "%s %-40s %-10s %s%n", symbol, plan.key(), plan.standing().word(), plan.reason());
+            plan.changes().forEach(change -> out.println("    would " + change.words()));
+            set.observed().forEach(record -> out.println(terminal.faint("    there: " + described(record))));
+        }
+    }
+
+    private static String described(ZoneRecord record) {
+        return record.address().getHostAddress() + " ttl " + record.ttl() + (record.proxied() ? " proxied" : "")
+                + record.mark().node().map(node -> " of " + node).orElse(" without Outrider's tag")
+                + (record.mark().leaving() ? ", about to be removed" : "");
+    }
+}

@@ -1,0 +1,77 @@
+package org.bolabaden.outrider.cli.inspect;
+
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import org.bolabaden.outrider.apply.haproxy.traffic.Observation;
+import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
+import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.report.history.ObservationReport;
+import org.bolabaden.outrider.report.history.ObservationReport.ObservationGroup;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code outrider observed} prints the report of a trial with {@code --observe}. */
+@Command(name = "observed", description = "Reports the benefits and risks found by a dry run ('run --observe').")
+public final class DryRunReportCommand extends JsonOutputBaseCommand {
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description = "Start time: 2h, 7d, or a time such as 2026-11-28T10:00:00Z")
+    private @Nullable String since;
+
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            description = "Maximum number of entries of each kind, up to 1000 (default: ${DEFAULT-VALUE})")
+    private int limit = 50;
+
+    @Override
+    public Integer call() throws Exception {
+        String period = since == null
+                ? ""
+                : "&since=" + SidecarClient.encode(since(since).toString());
+        ObservationReport report =
+                sidecar().get("/api/v1/observations?limit=" + limit + period, ObservationReport.class);
+        return tell(report, true, terminal -> {
+            if (!report.observing()) {
+                terminal.say("Outrider runs without --observe, so it adds nothing to this report.");
+            }
+            print(terminal, report.outages(), "AHEAD");
+            print(terminal, report.slow(), "LASTED");
+            print(terminal, report.unconfirmed(), "LASTED");
+        });
+    }
+
+    private static void print(Terminal terminal, ObservationGroup group, String time) {
+        terminal.say(terminal.strong(group.title() + ": " + group.count()));
+        if (group.count() == 0) {
+            return;
+        }
+        int width =
+                group.entries().stream().mapToInt(one -> one.server().length()).reduce("SERVER".length(), Math::max);
+        String row = "  %-21s %-" + width + "s %9s %9s %7s %8s  %s";
+        terminal.say("  " + group.summary());
+        terminal.say(terminal.faint(row.formatted("BEGAN", "SERVER", time, "REQUESTS", "FAILED", "RETRIES", "WHY")));
+        group.entries()
+                .forEach(one -> terminal.say(row.formatted(
+                        one.began().truncatedTo(ChronoUnit.SECONDS),
+                        one.server(),
+                        String.format(Locale.ROOT, "%.1f s", one.seconds()),
+                        one.requests(),
+                        one.failed(),
+                        one.retries(),
+                        why(one))));
+        if (group.count() > group.entries().size()) {
+            terminal.say(terminal.faint("  " + (group.count() - group.entries().size()) + " more: raise --limit"));
+        }
+    }
+
+    private static String why(Observation one) {
+        return one.why()
+                + (one.state() == Observation.Progress.ENDED
+                        ? ""
+                        : " (" + one.state().word() + ")");
+    }
+}

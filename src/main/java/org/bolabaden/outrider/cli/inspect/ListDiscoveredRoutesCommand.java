@@ -1,0 +1,147 @@
+package org.bolabaden.outrider.cli.inspect;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Objects;
+import org.bolabaden.outrider.cli.client.ApiJsonMapper;
+import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
+import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.cli.text.ConnectFromContainerHint;
+import org.bolabaden.outrider.cli.text.DiscoveredRouteText;
+import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code outrider discovered} lists the routes found in container labels, the nodes that offer them, and the routes of
+ * this node that are not shared.
+ */
+@Command(
+        name = "discovered",
+        description = "Lists the routes found in container labels, and why some are local"
+                + " only. Exit code 1 if this node's Traefik API is unreachable.")
+public final class ListDiscoveredRoutesCommand extends JsonOutputBaseCommand {
+    @Option(
+            names = "--diff",
+            description = "Show where services.yaml and containers' labels differ; exit code 1 if they do")
+    private boolean diff;
+
+    @Override
+    public Integer call() throws Exception {
+        JsonNode response = sidecar().get("/api/v1/discovered");
+        DiscoveredRoutesJson.Discovered all = ApiJsonMapper.read(response, DiscoveredRoutesJson.Discovered.class);
+        LabelsVersusYamlDiff differences = new LabelsVersusYamlDiff(all);
+        boolean well = all.fault().isEmpty() && !(diff && !differences.isNone());
+        return tell(response, well, terminal -> {
+            if (!all.on()) {
+                terminal.say(
+                        "discovery is off: write discovery: {} into watcher.yaml to serve the routes in container labels");
+                return;
+            }
+            all.fault().ifPresent(why -> terminal.say(terminal.bad(why)));
+            all.advice().forEach(line -> terminal.remark("warning: " + line));
+            if (diff) {
+                differences.print(terminal);
+            } else {
+                print(terminal, all);
+            }
+        });
+    }
+
+    private static void print(Terminal terminal, DiscoveredRoutesJson.Discovered all) {
+        PrintWriter out = terminal.out();
+        all.routes()
+                .forEach(route -> out.printf(
+                        "%s  %s%n",
+                        terminal.strong("%-36s".formatted(route.service())), DiscoveredRouteText.origin(route)));
+        // A sidecar of an earlier release reports neither passthrough routes nor ports.
+        List<DiscoveredRoutesJson.Passed> passed = Objects.requireNonNullElse(all.passed(), List.of());
+        List<DiscoveredRoutesJson.Port> ports = Objects.requireNonNullElse(all.ports(), List.of());
+        if (all.routes().isEmpty()
+                && passed.isEmpty()
+                && ports.stream().noneMatch(DiscoveredRoutesJson.Port::labelled)) {
+            terminal.say("no node has a route from container labels");
+        }
+        printPassed(terminal, passed);
+        printPorts(terminal, ports);
+        if (!all.atHome().isEmpty()) {
+            out.printf("%nLocal routes that the other nodes do not serve:%n");
+            all.atHome().forEach(home -> {
+                out.printf("%s  %s%n", terminal.strong("%-36s".formatted(home.router())), home.rule());
+                terminal.say("  " + home.reason());
+            });
+        }
+        // A sidecar of an earlier release reports neither unserved routes nor hops.
+        printUnserved(terminal, Objects.requireNonNullElse(all.unserved(), List.of()));
+        printHops(terminal, Objects.requireNonNullElse(all.hops(), List.of()));
+    }
+
+    private static void printPassed(Terminal terminal, List<DiscoveredRoutesJson.Passed> passed) {
+        if (!passed.isEmpty()) {
+            terminal.out().printf("%nTLS passthrough:%n");
+        }
+        passed.forEach(one -> {
+            terminal.out()
+                    .printf(
+                            "%s  %s, for %s%s%n",
+                            terminal.strong("%-36s".formatted(one.host() + ":" + one.port())),
+                            one.servedBy().map(node -> "served by " + node).orElse("not served here"),
+                            one.rule(),
+                            one.servedBy().stream().toList().equals(one.nodes())
+                                    ? ""
+                                    : "; on " + String.join(", ", one.nodes()));
+            if (!one.reason().isEmpty()) {
+                terminal.say("  " + one.reason());
+            }
+        });
+    }
+
+    private static void printPorts(Terminal terminal, List<DiscoveredRoutesJson.Port> ports) {
+        if (!ports.isEmpty()) {
+            terminal.out().printf("%nFleet-wide TCP services:%n");
+        }
+        for (DiscoveredRoutesJson.Port port : ports) {
+            terminal.out()
+                    .printf(
+                            "%s  runs on %s, defined by %s%s%s%n",
+                            terminal.strong("%-36s".formatted(port.service())),
+                            port.nodes().isEmpty() ? "no node" : String.join(", ", port.nodes()),
+                            port.labelled() ? "outrider.tcp" : "services.yaml",
+                            port.copies().map(word -> ", " + word).orElse(""),
+                            port.publicPort() ? ", public at port " + port.port() : "");
+            ConnectFromContainerHint.print(terminal, port.fromContainers());
+        }
+    }
+
+    private static void printUnserved(Terminal terminal, List<DiscoveredRoutesJson.Refused> unserved) {
+        if (!unserved.isEmpty()) {
+            terminal.out().printf("%nOther nodes' routes that this node does not serve:%n");
+        }
+        unserved.forEach(route -> {
+            String name = terminal.strong("%-36s".formatted(route.scheme() + "://" + route.host()));
+            terminal.out().printf("%s  on %s, with the rule %s%n", name, route.node(), route.rule());
+            terminal.say("  " + route.reason());
+        });
+    }
+
+    private static void printHops(Terminal terminal, List<DiscoveredRoutesJson.Hop> hops) {
+        if (!hops.isEmpty()) {
+            terminal.out().printf("%nHow this node forwards requests to the other nodes:%n");
+        }
+        hops.forEach(hop -> {
+            String name = terminal.strong("%-36s".formatted(hop.node() + ", " + hop.scheme()));
+            terminal.out()
+                    .printf(
+                            "%s  %s%n",
+                            name,
+                            hop.reason().isEmpty()
+                                    ? "PROXY, with the client's address"
+                                    : "client's address passed by headers");
+            hop.detour().ifPresent(via -> terminal.say("  no direct link: requests are relayed through " + via));
+            if (!hop.reason().isEmpty()) {
+                terminal.say("  " + hop.reason());
+            }
+        });
+    }
+}

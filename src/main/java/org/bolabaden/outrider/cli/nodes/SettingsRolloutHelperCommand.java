@@ -1,0 +1,101 @@
+package org.bolabaden.outrider.cli.nodes;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.bolabaden.outrider.cli.command.BaseCommand;
+import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.config.registry.edit.NodeSpecificSettingsRewriter;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The steps of {@code outrider apply} that must understand YAML. helm-free-deploy/lib/apply/plan.sh describes their directory. */
+@Command
+@RegisterForReflection
+abstract class SettingsRolloutHelperCommand extends BaseCommand {
+    @Parameters(index = "0", paramLabel = "DIRECTORY")
+    Path directory = Path.of("");
+
+    @Command(
+            name = "translate",
+            hidden = true,
+            description = "Rewrites copies of this node's settings for another node.")
+    static final class Translate extends SettingsRolloutHelperCommand {
+        @Parameters(index = "1", paramLabel = "SOURCE")
+        Path source = Path.of("");
+
+        @Override
+        public Integer call() throws IOException {
+            NodeSpecificSettingsRewriter translation = new NodeSpecificSettingsRewriter(host(source), host(directory));
+            try {
+                rewrite(directory.resolve("base"), translation);
+                rewrite(directory.resolve("next"), translation);
+            } catch (YamlEngineException unreadable) {
+                // The parser's message quotes the file, which may hold a secret.
+                throw new IOException("a settings file is not valid YAML: run 'outrider lint' on "
+                        + translation.to().name() + ", and check this node's lines that are marked '# this node only'");
+            }
+            return FINE;
+        }
+
+        private static void rewrite(Path copy, NodeSpecificSettingsRewriter translation) throws IOException {
+            for (Map.Entry<String, String> file :
+                    NodeConfigFilesSnapshot.read(copy).texts().entrySet()) {
+                String text = translation.of(file.getKey(), file.getValue());
+                if (!text.equals(file.getValue())) {
+                    Files.writeString(copy.resolve(file.getKey()), text);
+                }
+            }
+        }
+
+        private static NodeSpecificSettingsRewriter.Host host(Path node) throws IOException {
+            Properties facts = new Properties();
+            facts.load(new StringReader(Files.readString(node.resolve("facts"))));
+            return new NodeSpecificSettingsRewriter.Host(
+                    facts.getProperty("NODE", ""),
+                    facts.getProperty("NODE_ADDRESS", ""),
+                    facts.getProperty("PUBLIC_ADDRESS", ""),
+                    facts.getProperty("DOCKER_ADDRESS", "").replace("none", ""),
+                    Files.readString(node.resolve("present/watcher.yaml")));
+        }
+    }
+
+    @Command(
+            name = "review",
+            hidden = true,
+            description = "Shows the planned changes of a node's settings, and validates the result.")
+    static final class Review extends SettingsRolloutHelperCommand {
+        @Option(names = "--anyway", description = "Accept unknown keys")
+        boolean anyway;
+
+        @Override
+        public Integer call() throws IOException {
+            Terminal terminal = terminal();
+            NodeConfigFilesSnapshot present = NodeConfigFilesSnapshot.read(directory.resolve("present"));
+            NodeConfigFilesSnapshot merged = NodeConfigFilesSnapshot.read(directory.resolve("merged"));
+            NodeConfigFilesSnapshot next = NodeConfigFilesSnapshot.read(directory.resolve("next"));
+            for (String step : Files.readAllLines(directory.resolve("plan"))) {
+                String[] words = step.split(" ", 2);
+                terminal.say("    " + step);
+                List<String> changes =
+                        switch (words[0]) {
+                            case "keep" -> merged.changesOf(words[1], next);
+                            case "conflict" -> next.changesOf(words[1], present);
+                            default -> merged.changesOf(words[1], present);
+                        };
+                changes.forEach(line -> terminal.say("        " + line));
+            }
+            List<String> errors = merged.errors(anyway);
+            errors.forEach(error -> terminal.say("    error: " + error));
+            terminal.out().flush();
+            return errors.isEmpty() ? FINE : UNHEALTHY;
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package org.bolabaden.outrider.config.registry.load.services;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.NodeLookup;
+import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
+import org.bolabaden.outrider.config.registry.load.services.RedisPrimarySchema.Choice;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.yaml.DecodedValuesByKey;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
+import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
+
+/**
+ * Resolves the keys about a service's primary, once its backends and checks are known.
+ *
+ * @param nodes resolves hosts to the addresses of nodes
+ * @param mistakes collects what is wrong in the files
+ */
+record PrimaryDetectionSettingsParser(NodeLookup nodes, ErrorCollector mistakes) {
+    /** Returns how the service's primary is determined, or empty if it has no primary. */
+    Optional<PrimaryDetectionMethod> source(
+            DecodedValuesByKey written, HealthCheckDefinition check, List<Backend> backends) {
+        Optional<PrimaryDetectionMethod> sentinels = written.get(RedisPrimarySchema.SENTINEL)
+                .map(sentinel ->
+                        new PrimaryDetectionMethod.Sentinels(SentinelSchema.resolve(sentinel, nodes, mistakes)));
+        return sentinels.or(() -> written.located(RedisPrimarySchema.PRIMARY)
+                .flatMap(choice ->
+                        choice.value().equals(Choice.ROLE) ? Optional.of(byRole(check)) : named(choice, backends)));
+    }
+
+    private static PrimaryDetectionMethod byRole(HealthCheckDefinition check) {
+        Optional<HealthCheckDefinition.Redis> asked = redis(check);
+        return new PrimaryDetectionMethod.ByRole(
+                asked.flatMap(HealthCheckDefinition.Redis::login),
+                asked.flatMap(HealthCheckDefinition.Redis::tls).orElse(HealthCheckTlsSettings.OFF));
+    }
+
+    private Optional<PrimaryDetectionMethod> named(ValueWithPosition<Choice> choice, List<Backend> backends) {
+        List<BackendId> meant = backends.stream()
+                .map(Backend::id)
+                .filter(backend -> choice.value().names(backend.endpoint()))
+                .toList();
+        if (meant.size() != 1 && !backends.isEmpty()) {
+            String all = backends.stream()
+                    .map(backend ->
+                            ConfigExcerptRedactor.part(backend.id().endpoint().toString()))
+                    .collect(Collectors.joining(", "));
+            mistakes.add(
+                    choice,
+                    ConfigExcerptRedactor.name(choice.value().toString()) + " is "
+                            + (meant.isEmpty() ? "none" : "more than one")
+                            + " of its backends, expected role or one of " + all);
+        }
+        return meant.size() == 1 ? Optional.of(new PrimaryDetectionMethod.Named(meant.getFirst())) : Optional.empty();
+    }
+
+    /** Builds the read pool from another service's replicas. Returns empty if that service has a mistake. */
+    Optional<Service> readPool(DecodedServiceEntry written, Optional<Service> primary) {
+        return primary.filter(parent ->
+                        parent.primary().isPresent() && !parent.backends().isEmpty())
+                .map(parent -> readPool(written, parent));
+    }
+
+    private static Service readPool(DecodedServiceEntry written, Service parent) {
+        ServiceName name = written.name().value();
+        HealthCheckDefinition check = replicaCheck(written, parent);
+        return new Service(
+                name,
+                parent.section(),
+                List.of(),
+                written.boundPort(),
+                parent.balance(),
+                Optional.empty(),
+                Optional.empty(),
+                parent.dependsOn(),
+                parent.maintenance(),
+                parent.backends().stream()
+                        .map(backend -> backend.of(name, check))
+                        .toList(),
+                Optional.of(parent.name()),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                parent.site().withPublicPort(false));
+    }
+
+    private static HealthCheckDefinition replicaCheck(DecodedServiceEntry written, Service parent) {
+        HealthCheckDefinition own = parent.backends().getFirst().check();
+        Optional<HealthCheckDefinition.Redis> asked = redis(own);
+        Optional<LoginCredentials> login = asked.flatMap(HealthCheckDefinition.Redis::login);
+        Optional<HealthCheckTlsSettings> tls = asked.flatMap(HealthCheckDefinition.Redis::tls);
+        if (parent.sentinel().isPresent()) {
+            login = parent.sentinel().get().redis();
+            tls = Optional.of(parent.sentinel().get().redisTls()).filter(HealthCheckTlsSettings::wanted);
+        }
+        return new HealthCheckDefinition.Redis(
+                asked.map(HealthCheckDefinition.Redis::common).orElse(new HealthCheckDefinition.Common(own.schedule())),
+                Optional.of(HealthCheckDefinition.Redis.Role.READ_POOL),
+                written.readsOf().flatMap(DecodedServiceEntry.ReadsOf::maxLag),
+                login,
+                tls);
+    }
+
+    /**
+     * Returns the Redis check, which has the login and TLS settings: the check itself, or its first part of type redis.
+     */
+    private static Optional<HealthCheckDefinition.Redis> redis(HealthCheckDefinition check) {
+        Stream<HealthCheckDefinition> parts =
+                check instanceof HealthCheckDefinition.Several several ? several.parts().stream() : Stream.of(check);
+        return parts.filter(HealthCheckDefinition.Redis.class::isInstance)
+                .map(HealthCheckDefinition.Redis.class::cast)
+                .findFirst();
+    }
+}

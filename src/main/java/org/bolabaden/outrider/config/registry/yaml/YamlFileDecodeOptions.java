@@ -1,0 +1,36 @@
+package org.bolabaden.outrider.config.registry.yaml;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.config.registry.settings.ServicesYamlSandboxCheck;
+
+/**
+ * The settings that apply while a whole file is decoded.
+ *
+ * @param directory the base of relative paths in the file
+ * @param keys tests whether a word is a key of Outrider's files, which a message may quote because it is no secret
+ * @param limits what a registry file may name on this node; empty for this node's own files
+ * @param namesFile is told each place at which the registry names a file
+ */
+public record YamlFileDecodeOptions(
+        Path directory,
+        Predicate<String> keys,
+        Optional<ServicesYamlSandboxCheck> limits,
+        Consumer<SourcePosition> namesFile) {
+    /** Creates a context that does not record where files are named. */
+    public YamlFileDecodeOptions(Path directory, Predicate<String> keys, Optional<ServicesYamlSandboxCheck> limits) {
+        this(directory, keys, limits, _ -> {});
+    }
+
+    /** Returns this context with another listener for the places at which files are named. */
+    public YamlFileDecodeOptions telling(Consumer<SourcePosition> listener) {
+        return new YamlFileDecodeOptions(directory, keys, limits, listener);
+    }
+
+    /** Resolves a path in the file against the base directory. */
+    public Path resolve(Path written) {
+        return directory.resolve(written);
+    }
+}

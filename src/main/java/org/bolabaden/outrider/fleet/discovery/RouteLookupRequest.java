@@ -1,0 +1,67 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.traefik.model.Rule.Answer;
+
+/**
+ * A request that an operator asks about. It is taken for a GET without any of the headers that rules ask for. Pure.
+ *
+ * @param schemes the scheme that the operator wrote, or else HTTPS and then HTTP
+ * @param query its parameters, each as {@code key=value}
+ */
+record RouteLookupRequest(List<EntryPointScheme> schemes, String host, String path, List<String> query) {
+
+    /** Parses a request such as {@code example.org/api?view=raw}, with or without a scheme and a port. */
+    static RouteLookupRequest of(String text) {
+        List<EntryPointScheme> written = Stream.of(EntryPointScheme.values())
+                .filter(scheme -> text.startsWith(scheme.word() + "://"))
+                .toList();
+        String[] parts =
+                text.replaceFirst("^https?://", "").replaceFirst("#.*", "").split("[?]", 2);
+        String host = parts[0].replaceFirst("/.*", "");
+        return new RouteLookupRequest(
+                written.isEmpty() ? List.of(EntryPointScheme.HTTPS, EntryPointScheme.HTTP) : written,
+                host.replaceFirst("[.]?(:\\d+)?$", "").toLowerCase(Locale.ROOT),
+                parts[0].equals(host) ? "/" : parts[0].substring(host.length()),
+                parts.length == 1 ? List.of() : List.of(parts[1].split("&", -1)));
+    }
+
+    /** Returns whether the rule takes this request. A condition on the client's address gives {@code PERHAPS}. */
+    Answer by(Rule rule) {
+        return switch (rule) {
+            case Rule.All all ->
+                all.parts().stream()
+                        .map(this::by)
+                        .min(Comparator.naturalOrder())
+                        .orElse(Answer.YES);
+            case Rule.Any any ->
+                any.parts().stream()
+                        .map(this::by)
+                        .max(Comparator.naturalOrder())
+                        .orElse(Answer.NO);
+            case Rule.Not not ->
+                switch (by(not.part())) {
+                    case YES -> Answer.NO;
+                    case NO -> Answer.YES;
+                    case PERHAPS -> Answer.PERHAPS;
+                };
+            case Rule.Matcher matcher ->
+                switch (matcher.name()) {
+                    case "method" -> of(matcher.argument().equalsIgnoreCase("GET"));
+                    case "header", "headerregexp" -> Answer.NO;
+                    case "query" -> of(query.contains(String.join("=", matcher.arguments())));
+                    case "queryregexp" -> query.isEmpty() ? Answer.NO : Answer.PERHAPS;
+                    default -> matcher.answer(host, path);
+                };
+        };
+    }
+
+    private static Answer of(boolean taken) {
+        return taken ? Answer.YES : Answer.NO;
+    }
+}

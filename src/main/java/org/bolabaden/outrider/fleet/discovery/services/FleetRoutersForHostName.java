@@ -1,0 +1,126 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
+import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+
+/**
+ * The routers that all nodes report for one host.
+ *
+ * @param routes the routes that each node offers, including those that went lately
+ * @param home the routers that each node does not share
+ * @param wide this node's {@link WildcardRouter}s, restricted to the host
+ */
+record FleetRoutersForHostName(
+        Map<NodeName, List<AdvertisedRoute>> routes,
+        Map<NodeName, List<NodeRouteAdvertisement.HomeRouter>> home,
+        List<NodeRouteAdvertisement.HomeRouter> wide) {
+
+    /** Groups the nodes' offers by host. */
+    static Map<HostNameOrWildcard, FleetRoutersForHostName> byHost(
+            NodeName self, Map<NodeName, NodeRouteAdvertisement> offers) {
+        List<WildcardRouter> wide = Optional.ofNullable(offers.get(self))
+                .flatMap(NodeRouteAdvertisement::facts)
+                .map(AdvertisedTraefikCapabilities::wide)
+                .orElse(List.of());
+        Map<HostNameOrWildcard, FleetRoutersForHostName> all = new TreeMap<>();
+        Function<HostNameOrWildcard, FleetRoutersForHostName> of = host -> all.computeIfAbsent(
+                host,
+                first -> new FleetRoutersForHostName(
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        wide.stream()
+                                .flatMap(router -> router.at(host).stream())
+                                .toList()));
+        offers.forEach((node, nodeOffers) -> {
+            nodeOffers
+                    .routes()
+                    .forEach(route -> of.apply(route.host())
+                            .routes
+                            .computeIfAbsent(node, first -> new ArrayList<>())
+                            .add(route));
+            nodeOffers.home().stream()
+                    .filter(router ->
+                            node.equals(self) || !isCatchAllOfBoth(router, nodeOffers, of.apply(router.host())))
+                    .forEach(router -> of.apply(router.host())
+                            .home
+                            .computeIfAbsent(node, first -> new ArrayList<>())
+                            .add(router));
+        });
+        return all;
+    }
+
+    /**
+     * Returns true if the other node's router is a catch-all that this node has too. Each node then uses its own.
+     * Priorities are not compared: they differ if they come from rules with the nodes' names in them.
+     */
+    private static boolean isCatchAllOfBoth(
+            NodeRouteAdvertisement.HomeRouter router, NodeRouteAdvertisement nodeOffers, FleetRoutersForHostName host) {
+        return host.wide.stream()
+                        .anyMatch(own -> own.rule().equals(router.rule())
+                                && own.schemes().equals(router.schemes()))
+                && nodeOffers.facts().stream()
+                        .flatMap(facts -> facts.wide().stream())
+                        .anyMatch(wide -> wide.at(router.host()).equals(Optional.of(router)));
+    }
+
+    /** Returns a copy without that node's routes for that rule. */
+    FleetRoutersForHostName without(NodeName node, String rule) {
+        Map<NodeName, List<AdvertisedRoute>> others = new TreeMap<>(routes);
+        others.put(
+                node,
+                routesOf(node).stream()
+                        .filter(route -> !route.rule().equals(rule))
+                        .toList());
+        others.values().removeIf(List::isEmpty);
+        return new FleetRoutersForHostName(others, home, wide);
+    }
+
+    /** Returns the TLS options that all routers give the host; empty for the default ones, or if that node has a router for it. */
+    Optional<String> tlsOptionsForeignTo(NodeName self) {
+        List<String> options = Stream.concat(
+                        allRoutes()
+                                .filter(route -> route.gone().isEmpty())
+                                .flatMap(route -> route.variant(EntryPointScheme.HTTPS).stream())
+                                .map(AdvertisedRouter::tlsOptions),
+                        allHome()
+                                .filter(TcpRouterHosts::servesHttps)
+                                .map(NodeRouteAdvertisement.HomeRouter::tlsOptions))
+                .distinct()
+                .toList();
+        boolean namedHere = routesOf(self).stream().anyMatch(TcpRouterHosts::servesHttps)
+                || homeOf(self).stream().anyMatch(TcpRouterHosts::servesHttps);
+        return namedHere || options.size() != 1 || options.contains(TlsOptions.DEFAULT) || options.contains("")
+                ? Optional.empty()
+                : Optional.of(options.getFirst());
+    }
+
+    List<AdvertisedRoute> routesOf(NodeName node) {
+        return routes.getOrDefault(node, List.of());
+    }
+
+    List<NodeRouteAdvertisement.HomeRouter> homeOf(NodeName node) {
+        return home.getOrDefault(node, List.of());
+    }
+
+    Stream<AdvertisedRoute> allRoutes() {
+        return routes.values().stream().flatMap(List::stream);
+    }
+
+    Stream<NodeRouteAdvertisement.HomeRouter> allHome() {
+        return home.values().stream().flatMap(List::stream);
+    }
+}

@@ -1,0 +1,131 @@
+package org.bolabaden.outrider.fleet.docker.services;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.ElectedActiveReplica;
+import org.bolabaden.outrider.config.registry.Node;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.UpstreamTls;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
+import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
+import org.bolabaden.outrider.config.registry.checks.HttpVersion;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.values.Weight;
+import org.bolabaden.outrider.fleet.docker.PublishedPortService;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * Adds to the registry the services that containers publish by {@code outrider.tcp} or {@code outrider.http}, except
+ * those that {@link ContainerConflictResolver} refuses because their name or port is taken. Pure.
+ *
+ * @param self this node, as the registry calls it
+ * @param ports the ports that are free on this node; HAProxy listens at no other
+ * @param stopping the containers that were told to stop and still run, by their node and {@code PublishedPortService.key}
+ */
+public record ContainerServiceRegistrar(
+        Registry registry, NodeName self, Map<NodeName, Node> nodes, Set<Integer> ports, Set<String> stopping) {
+    /** Returns the registry with the containers' services added; unchanged if there are none. */
+    public Registry with(ContainerConflictResolver contest) {
+        Map<ServiceName, Service> all = new LinkedHashMap<>(registry.services());
+        StringBuilder mark = new StringBuilder();
+        contest.served().forEach((name, pool) -> {
+            Service service = service(name, pool, contest);
+            all.put(name, service);
+            mark.append(name).append(service.port()).append(service.backends()).append(service.ownBinds());
+            if (service.copies().isSaid()) {
+                mark.append(service.copies());
+            }
+            if (service.hasPublicPort()) {
+                mark.append("public");
+            }
+        });
+        return mark.isEmpty()
+                ? registry
+                : registry.with(all, Integer.toHexString(mark.toString().hashCode()));
+    }
+
+    private Service service(ServiceName name, ContainerReplicaSet pool, ContainerConflictResolver contest) {
+        PublishedPortService first = pool.offer();
+        List<Backend> backends = pool.inOrderOfTurns().stream()
+                .filter(member -> contest.admits(member) && isThere(member, pool))
+                .map(member -> backend(name, member))
+                .toList();
+        boolean bound = first.port() == 0 || ports.contains(first.port());
+        Service service = Service.ofContainers(
+                name,
+                first.section(),
+                first.port() == 0 ? OptionalInt.empty() : OptionalInt.of(first.port()),
+                backends,
+                pool.copies(),
+                isPublic(pool, contest));
+        if (backends.isEmpty()) {
+            service = service.with(
+                    pool.copies(),
+                    Optional.of(ElectedActiveReplica.none("none of its containers is running")),
+                    backends);
+        }
+        return bound
+                ? service
+                : service.withPortConflicts(pool.members().stream()
+                        .map(member -> backend(name, member).id())
+                        .toList());
+    }
+
+    /** A client may reach any copy that is not refused, so the port is public only if all of those say so. */
+    private static boolean isPublic(ContainerReplicaSet pool, ContainerConflictResolver contest) {
+        List<ContainerReplicaSet.Member> admitted =
+                pool.members().stream().filter(contest::admits).toList();
+        return !admitted.isEmpty()
+                && admitted.stream().allMatch(member -> member.offer().publicPort());
+    }
+
+    /** A container that is gone has no backend, since any other program may listen at its address by now. */
+    private boolean isThere(ContainerReplicaSet.Member member, ContainerReplicaSet pool) {
+        return pool.runs()
+                || (stopping.contains(member.key())
+                        && pool.members().stream()
+                                .filter(other -> other.node().equals(member.node()))
+                                .limit(1)
+                                .anyMatch(member::equals));
+    }
+
+    private Backend backend(ServiceName service, ContainerReplicaSet.Member member) {
+        String host = member.node().value();
+        int port = member.offer().published();
+        String address = Optional.ofNullable(nodes.get(member.node()))
+                .flatMap(Node::address)
+                .orElse(host);
+        return new Backend(
+                new BackendId(service, new Endpoint(host, port)),
+                member.node(),
+                new Endpoint(address, port),
+                member.node().equals(self),
+                Weight.DEFAULT,
+                Optional.empty(),
+                UpstreamTls.DEFAULT,
+                check(member.offer().section(), registry.discovery().schedule()));
+    }
+
+    /** Returns the check of a container at its published port. */
+    public static HealthCheckDefinition check(ServicesYamlSection section, HealthCheckDefinition.Schedule schedule) {
+        return switch (section) {
+            case TCP -> new HealthCheckDefinition.Tcp(schedule);
+            case HTTP ->
+                new HealthCheckDefinition.Http(
+                        new HealthCheckDefinition.Common(schedule),
+                        new HealthCheckDefinition.Http.Request("GET", "/", Optional.empty(), Map.of()),
+                        HealthCheckDefinition.Http.Expectation.of(HttpStatusRanges.ANY_ANSWER, Optional.empty()),
+                        Optional.empty(),
+                        HttpVersion.HTTP_1_1);
+        };
+    }
+}

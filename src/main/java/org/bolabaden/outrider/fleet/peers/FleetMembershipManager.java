@@ -1,0 +1,312 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.KnownNodeAddressesAndLiveness;
+import org.bolabaden.outrider.config.registry.Node;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.RegistryVersion;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.ObservableValue;
+
+/**
+ * Keeps the {@link MemberList} and the calls of other nodes. It decides who is admitted, and whether this node itself was removed. Thread-safe.
+ * It never blocks, except to read the machine's addresses.
+ */
+public final class FleetMembershipManager {
+    private static final Duration MIN_SILENCE = Duration.ofSeconds(10);
+    private static final int POLLS_MISSED = 3;
+    // 'outrider node remove' takes a node out of the list first, and uninstalls it once the other nodes have followed.
+    private static final Duration LEAVING = Duration.ofMinutes(5);
+
+    private final Inputs inputs;
+    private final EventSink events;
+    private final InstantSource clock;
+    private final MemberListFile file;
+    private final FailureReportingStateWriter stateWriter;
+    private final LastIncomingPolls calls = new LastIncomingPolls();
+    // The nodes that still answered when they left the list, each with the time until which it may call unremarked.
+    private final Map<NodeName, Instant> leaving = new ConcurrentHashMap<>();
+    private final ObservableValue<Map<NodeName, RegistryVersion>> editions = new ObservableValue<>(Map.of());
+    private volatile MemberList roster;
+    private volatile NodeSettings settings;
+    private volatile NodeName self;
+    private volatile Set<String> ownAddresses;
+
+    /**
+     * What the membership reads and uses.
+     *
+     * @param machine reads the addresses of this machine, in the spelling of {@link KnownNodeAddressesAndLiveness#plain}
+     * @param disk runs the writes of the state file, one after the other
+     * @param changed is run when the roster has changed, and must not block
+     */
+    public record Inputs(Supplier<Peers> fleet, Supplier<Set<String>> machine, Executor disk, Runnable changed) {}
+
+    /** Starts with what an earlier process knew. */
+    public FleetMembershipManager(
+            NodeSettings settings, Path stateDirectory, Inputs inputs, EventSink events, InstantSource clock) {
+        this.inputs = inputs;
+        this.events = events;
+        this.clock = clock;
+        this.file = new MemberListFile(stateDirectory);
+        this.stateWriter =
+                new FailureReportingStateWriter(events, "after a restart, the removed nodes would not be known");
+        this.settings = settings;
+        this.ownAddresses = inputs.machine().get();
+        this.roster = read();
+        this.self = roster.self().orElse(settings.node());
+        if (roster.isRemoved()) {
+            events.emit(MembershipDiagnostics.removal(roster));
+        }
+    }
+
+    private MemberList read() {
+        try {
+            return file.read();
+        } catch (IOException unreadable) {
+            events.emit(Event.warn("state_unreadable")
+                    .reason(unreadable.getMessage() + "; the nodes that were removed are forgotten"));
+            return MemberList.NONE;
+        }
+    }
+
+    /** Takes the list of nodes from the configuration. */
+    public void configure(Configuration running) {
+        Registry registry = running.registry();
+        MemberList before = roster;
+        settings = running.settings();
+        self = registry.nameOf(settings.node());
+        Map<NodeName, String> listed = new TreeMap<>();
+        registry.nodes().values().forEach(node -> listed.put(node.name(), host(node)));
+        // A node that is being renamed has its address under a name that watcher.yaml lacks so far.
+        Optional<String> own = Optional.ofNullable(listed.remove(self))
+                .or(() -> before.ownEntry().filter(listed::containsValue))
+                .or(() ->
+                        listed.values().stream().filter(ownAddresses::contains).findFirst());
+        settings.peers().list().stream()
+                .filter(peer -> !peer.node().couldBe(self))
+                .forEach(peer -> listed.putIfAbsent(
+                        peer.node(),
+                        KnownNodeAddressesAndLiveness.plain(
+                                Endpoint.of(peer.url()).host())));
+        if (!listed.equals(before.listed()) || !own.equals(before.ownEntry())) {
+            readAddresses();
+        }
+        leaving.keySet().removeAll(listed.keySet());
+        before.listed().keySet().stream()
+                .filter(node -> !listed.containsKey(node)
+                        && inputs.fleet()
+                                .get()
+                                .of(node)
+                                .filter(Peer::answersDirectly)
+                                .isPresent())
+                .forEach(node -> leaving.put(node, clock.instant().plus(LEAVING)));
+        change(now -> now.following(self, listed, own, clock.instant()));
+    }
+
+    private static String host(Node node) {
+        return KnownNodeAddressesAndLiveness.plain(
+                node.address().orElse(node.name().value()));
+    }
+
+    /** Reads this machine's addresses again. */
+    public void readAddresses() {
+        ownAddresses = inputs.machine().get();
+    }
+
+    /** Returns this machine's addresses, as they were last read. */
+    public Set<String> ownAddresses() {
+        return ownAddresses;
+    }
+
+    /** Takes note of a peer's report. */
+    public void answered(NodeName peer, NodeReport report) {
+        change(now -> now.answered(peer, report.interfaces(), lists(report)));
+    }
+
+    private boolean lists(NodeReport report) {
+        return report.sees().keySet().stream().anyMatch(self::couldBe);
+    }
+
+    /**
+     * Takes note of a peer's word that this node is removed. It does not count while another peer lists this node, since one of the two
+     * has an old registry and is about to fetch the other's.
+     */
+    public void toldRemoved(NodeName peer) {
+        boolean listed = inputs.fleet().get().members().stream()
+                .anyMatch(other -> !other.node().equals(peer)
+                        && other.answersDirectly()
+                        && other.view().filter(this::lists).isPresent());
+        if (!listed) {
+            change(now -> now.toldRemoved(peer));
+        }
+    }
+
+    /** Returns true if this node was taken out of the fleet. */
+    public boolean isRemoved() {
+        return roster.isRemoved();
+    }
+
+    /** Returns the value of {@link PeerRequestSender#HEADER} for this node's requests. */
+    public String header(Optional<RegistryVersion> offered, boolean withdrawn) {
+        return PeerRequestSender.header(self, settings.api().listen().port(), offered, withdrawn && isRemoved());
+    }
+
+    /** Decides how a caller that knows the token is treated, and takes note of the call. */
+    public PeerAdmission admit(PeerRequestSender call) {
+        PeerAdmission admission = judge(call);
+        publishEditions();
+        return admission;
+    }
+
+    private PeerAdmission judge(PeerRequestSender call) {
+        Peers fleet = inputs.fleet().get();
+        Optional<MemberList.Former> former = roster.formerAs(
+                call, node -> fleet.of(node).filter(Peer::answersDirectly).isPresent());
+        if (former.isPresent()) {
+            noteRemoved(former.get().node(), call);
+            if (call.withdrawn()) {
+                change(now -> now.withdrawn(call.source()));
+            }
+            return PeerAdmission.REMOVED;
+        }
+        // A node of an earlier release sends no name, and may call through NAT.
+        PeerAdmission admission = call.node().isEmpty() || roster.listedAs(call).isPresent()
+                ? PeerAdmission.LISTED
+                : PeerAdmission.UNLISTED;
+        call.node().ifPresent(name -> calls.note(roster.nameOf(name), call, admission, clock.instant()));
+        return admission;
+    }
+
+    private void noteRemoved(NodeName node, PeerRequestSender call) {
+        Instant now = clock.instant();
+        boolean begins = calls.note(node, call, PeerAdmission.REMOVED, now);
+        Instant until = leaving.get(node);
+        if (until == null ? begins : now.isAfter(until) && leaving.remove(node, until)) {
+            events.emit(MembershipDiagnostics.returned(node, call));
+        }
+    }
+
+    /** Forgets the callers that have stopped, and writes the state file again if that has failed. Call it every few seconds. */
+    public void tidy() {
+        calls.expire(
+                Collections.max(List.of(MIN_SILENCE, settings.peers().interval().multipliedBy(POLLS_MISSED))),
+                clock.instant());
+        if (stateWriter.isBehind()) {
+            keep();
+        }
+    }
+
+    /** Returns the edition of each node that answers this one or polls it. */
+    public Map<NodeName, RegistryVersion> editions() {
+        publishEditions();
+        return editions.get();
+    }
+
+    synchronized void publishEditions() {
+        Map<NodeName, RegistryVersion> all = new TreeMap<>();
+        fetchable().forEach((node, call) -> call.edition().ifPresent(edition -> all.put(node, edition)));
+        inputs.fleet().get().members().stream()
+                .filter(Peer::answersDirectly)
+                .forEach(peer ->
+                        peer.view().flatMap(NodeReport::edition).ifPresent(edition -> all.put(peer.node(), edition)));
+        editions.set(all);
+    }
+
+    /** Returns the last call of each node that polls this one, and does not answer where this node polls it. */
+    public Map<NodeName, PeerRequestSender> fetchable() {
+        Peers fleet = inputs.fleet().get();
+        Map<NodeName, PeerRequestSender> all = new TreeMap<>();
+        calls.all().stream()
+                .filter(call -> call.admission() != PeerAdmission.REMOVED
+                        || !roster.listed().containsKey(call.node()))
+                .filter(call ->
+                        fleet.of(call.node()).filter(Peer::answersDirectly).isEmpty())
+                .forEach(call -> all.put(call.node(), call.said()));
+        return all;
+    }
+
+    /** Returns true if this node lists that one, by its name or by the address that it calls from. */
+    public boolean isListed(NodeName node) {
+        return roster.listed().containsKey(node)
+                || Optional.ofNullable(fetchable().get(node))
+                        .flatMap(roster::listedAs)
+                        .isPresent();
+    }
+
+    /** Returns what is known of the fleet's machines. It reads this machine's addresses anew. */
+    public KnownNodeAddressesAndLiveness known() {
+        readAddresses();
+        MemberList now = roster;
+        Map<NodeName, Set<String>> addresses = new HashMap<>(now.addresses());
+        addresses.put(self, ownAddresses);
+        Map<NodeName, String> callers = new HashMap<>();
+        calls.all().stream()
+                .filter(call -> call.admission() == PeerAdmission.LISTED)
+                .forEach(call -> callers.put(call.node(), call.said().source()));
+        Set<NodeName> alive = new HashSet<>(inputs.fleet().get().alive());
+        alive.addAll(callers.keySet());
+        alive.add(self);
+        return new KnownNodeAddressesAndLiveness(addresses, callers, alive, now.removed());
+    }
+
+    /** Returns the addresses of former nodes whose Traefik may still pass strangers' connections to this node. */
+    public Set<String> closedAddresses() {
+        return roster.closedAddresses(clock.instant());
+    }
+
+    /** Returns what is wrong with who is in the fleet. */
+    public List<Cause> causes(Instant now) {
+        return new MembershipDiagnostics(roster, inputs.fleet().get(), now)
+                .of(calls.all().stream()
+                        .filter(call -> !leaving.containsKey(call.node()))
+                        .toList());
+    }
+
+    private synchronized void change(UnaryOperator<MemberList> step) {
+        MemberList before = roster;
+        MemberList after = step.apply(before);
+        if (after.equals(before)) {
+            return;
+        }
+        roster = after;
+        if (after.isRemoved() != before.isRemoved()) {
+            events.emit(after.isRemoved() ? MembershipDiagnostics.removal(after) : MembershipDiagnostics.readmission());
+        }
+        // A node that has never had a peer has nothing to remember.
+        if (!before.addresses().isEmpty()
+                || !after.addresses().isEmpty()
+                || before.isRemoved()
+                || after.isRemoved()
+                || !before.former().equals(after.former())) {
+            keep();
+        }
+        inputs.changed().run();
+    }
+
+    private void keep() {
+        inputs.disk().execute(() -> stateWriter.write(() -> file.write(roster)));
+    }
+}

@@ -1,0 +1,39 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.docker.ContainerNameAndImage;
+import org.bolabaden.outrider.fleet.docker.ContainersByLabelLookup;
+import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
+import org.bolabaden.outrider.fleet.gone.RouteClaimOutcome;
+
+/** Which containers stand behind one node's copies, by the service's name. It decides nothing, and is only shown. Pure. */
+public record ContainerNamesByService(Map<String, List<ContainerNameAndImage>> byService) {
+    public static final ContainerNamesByService NONE = new ContainerNamesByService(Map.of());
+
+    /** Finds the containers of this node's offers. A refused container stands behind no copy. */
+    static ContainerNamesByService of(List<RouteClaimOutcome> own, LocalPublishedServices docker) {
+        ContainersByLabelLookup asking = new ContainersByLabelLookup(docker);
+        Map<String, List<ContainerNameAndImage>> found = new HashMap<>();
+        for (RouteClaimOutcome copy : own) {
+            copy.service()
+                    .filter(_ -> !copy.refused())
+                    .ifPresent(service -> found.computeIfAbsent(service.value(), _ -> new ArrayList<>())
+                            .addAll(asking.of(copy.name().asker(), copy.name().host())));
+        }
+        found.values().removeIf(List::isEmpty);
+        found.replaceAll((_, all) -> all.stream()
+                .distinct()
+                .sorted(Comparator.comparing(ContainerNameAndImage::name))
+                .toList());
+        return new ContainerNamesByService(found);
+    }
+
+    public List<ContainerNameAndImage> behind(ServiceName service) {
+        return byService.getOrDefault(service.value(), List.of());
+    }
+}

@@ -1,0 +1,361 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
+import org.bolabaden.outrider.fleet.discovery.RoutesReportedHealthyToPeers;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeLivenessProbeTarget;
+import org.bolabaden.outrider.fleet.discovery.hops.PeerConnectivityMonitor;
+import org.bolabaden.outrider.fleet.discovery.hops.RespondingAndSilentPeers;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
+import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.fleet.election.ActiveCopyEligibility;
+import org.bolabaden.outrider.fleet.election.StoredRouteHolders;
+import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
+import org.bolabaden.outrider.fleet.routing.reports.PendingLongPolls;
+import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
+import org.bolabaden.outrider.fleet.traefik.RouterWriter;
+import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.ObservableValue;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
+import org.bolabaden.outrider.support.observe.TimerCoalescer;
+
+/**
+ * Keeps the running configuration. Its one thread collects the {@link FleetRoutingInput}, has {@link FleetRoutingCalculator} decide, and hands the
+ * decision on. Other stages read it through the {@link CurrentRoutingQueries}. Without {@code discovery:} in watcher.yaml, the running
+ * configuration is that of the files, and this stage starts no thread.
+ */
+public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
+
+    private static final Duration PACE = Duration.ofSeconds(1);
+    private static final Duration LONGEST_TURN = Duration.ofSeconds(60);
+
+    private final Inputs inputs;
+    private final Followers followers;
+    private final EventSink events;
+    private final InstantSource clock;
+    private final RoutingStateStore disk;
+    private final FleetRoutingInputSources sources;
+    private final PeriodicWorker worker;
+    private final Object deciding = new Object();
+    private final CurrentRoutingQueries view;
+    private final PendingLongPolls waiters = new PendingLongPolls();
+    private final RoutesReportedHealthyToPeers healthyRoutes = new RoutesReportedHealthyToPeers(waiters::releaseAll);
+
+    private final ObservableValue<RoutingDecision> routing;
+    private boolean started;
+
+    // Only the stage's thread uses this field.
+    private RoutingDecision handedOn;
+
+    /**
+     * What the stage reads and uses of the other stages.
+     *
+     * @param files supplies the configuration of the user's files
+     * @param contact supplies which peers answer
+     * @param checked gives the state of a decision's copies; it is not called for the first decision
+     * @param authoritiesFault supplies why HAProxy's copy of {@code discovery.ca_file} cannot be written
+     * @param routers takes Outrider's own router to Traefik's API
+     * @param snapshots takes each reading of Traefik before this stage does
+     * @param engine checks the nodes' edges; it is not called before the stage has started
+     * @param visitors the event loop that answers public requests
+     */
+    public record Inputs(
+            Supplier<Configuration> files,
+            Supplier<LatestPeerReports> peers,
+            Supplier<RespondingAndSilentPeers> contact,
+            Supplier<Drains> drains,
+            Function<RoutingDecision, Map<ActiveCopyEligibility.Of, ActiveCopyEligibility>> checked,
+            Supplier<Optional<String>> authoritiesFault,
+            RouterWriter routers,
+            TraefikPoller.Planning snapshots,
+            Supplier<ProbeEngine> engine,
+            Path stateDirectory,
+            Vertx visitors) {}
+
+    /**
+     * Who is told of a decision, on the stage's thread. None is called before the stage has started.
+     *
+     * @param planner is run when the running configuration or the {@link PlannedRouting} has changed, and may block
+     * @param peers is run when this node's report has changed
+     * @param watch is run whenever {@link RoutingDecisionLoop#watched} may have changed
+     * @param checker has a backend checked soon
+     */
+    public record Followers(Runnable planner, Runnable peers, Runnable watch, Consumer<BackendId> checker) {}
+
+    /** Makes the first decision from what an earlier process knew. Asks neither Traefik, Docker nor a peer yet. */
+    public RoutingDecisionLoop(Inputs inputs, Followers followers, EventSink events, InstantSource clock) {
+        this.inputs = inputs;
+        this.followers = followers;
+        this.events = events;
+        this.clock = clock;
+        this.worker = new PeriodicWorker(
+                "discovery",
+                LONGEST_TURN,
+                PACE,
+                Duration.ZERO,
+                this::turn,
+                bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
+        this.disk = new RoutingStateStore(inputs.stateDirectory(), events);
+        this.sources = new FleetRoutingInputSources(
+                inputs, disk.last(), this::routing, worker::wake, this::announce, events, clock);
+        this.view = new CurrentRoutingQueries(this::routing, sources);
+        PreviousRoutingState memory = PreviousRoutingState.of(
+                disk.last(),
+                inputs.files().get(),
+                sources.rendered.mark().orElseGet(NodeToNodeRequestSecret::random),
+                clock.instant());
+        RoutingDecision first = FleetRoutingCalculator.decide(sources.facts(memory, Map.of()), memory);
+        first.discovered().stream()
+                .flatMap(now -> now.events(Optional.empty(), memory))
+                .forEach(events::emit);
+        this.routing =
+                new ObservableValue<>(first, (_, next) -> next.memory().results.hadNews());
+        this.handedOn = first;
+    }
+
+    /** Returns the last decision. */
+    public RoutingDecision routing() {
+        return routing.get();
+    }
+
+    /** Returns the user's configuration with the discovered services. */
+    public Configuration running() {
+        return routing.get().running();
+    }
+
+    /** Decides at once, on the caller's thread, after the user's files or the drains have changed. */
+    public void decideNow() {
+        decide();
+        worker.wake();
+    }
+
+    /** Lets the next decision give HAProxy the ports that programs of this host have left. */
+    public void releasePorts() {
+        sources.ports.release();
+        worker.endRest();
+    }
+
+    /** Tells this stage that a peer sent a report, or that a verdict has changed. Never blocks. */
+    public void heard() {
+        worker.wake();
+    }
+
+    private Duration turn() {
+        RoutingDecision before = handedOn;
+        RoutingDecision now = decide();
+        now.discovered().map(DiscoveryRoutingResult::state).ifPresent(this::testLinks);
+        handOn(before, now);
+        handedOn = now;
+        // Saving comes last, so that a slow disk does not delay new routes.
+        save();
+        if (sources.areAtRest() && !now.memory().holders.ledger().waits()) {
+            worker.mayRest();
+        }
+        return TimerCoalescer.pause(PACE);
+    }
+
+    private void save() {
+        synchronized (disk) {
+            // A process that is ended during a recovery leaves no half state, so the next one recovers again.
+            routing.get()
+                    .discovered()
+                    .filter(now -> !now.facts().recovering())
+                    .map(DiscoveryRoutingResult::saved)
+                    .ifPresent(disk::save);
+        }
+    }
+
+    /**
+     * Ends the outage of a host or service whose container or node is gone, for the whole fleet. Blocks until that is saved.
+     *
+     * @return false if nothing of that name is gone
+     */
+    public boolean forget(String name) {
+        boolean gone;
+        synchronized (deciding) {
+            gone = routing.get().memory().canForget(name);
+            decide(routing.get().memory().forgetting(name, clock.instant()));
+        }
+        save();
+        worker.wake();
+        return gone;
+    }
+
+    private RoutingDecision decide() {
+        synchronized (deciding) {
+            return decide(routing.get().memory());
+        }
+    }
+
+    private RoutingDecision decide(PreviousRoutingState memory) {
+        synchronized (deciding) {
+            RoutingDecision before = routing.get();
+            Map<ActiveCopyEligibility.Of, ActiveCopyEligibility> checked =
+                    inputs.checked().apply(before);
+            RoutingDecision next = FleetRoutingCalculator.decide(sources.facts(memory, checked), memory);
+            next.discovered().stream()
+                    .flatMap(DiscoveryRoutingResult::goneEvents)
+                    .forEach(events::emit);
+            if (next.discovered().map(sources::prepare).orElse(false)) {
+                next = FleetRoutingCalculator.decide(sources.facts(next.memory(), checked), next.memory());
+                next.discovered().stream()
+                        .flatMap(DiscoveryRoutingResult::goneEvents)
+                        .forEach(events::emit);
+            }
+            publish(next);
+            next.discovered().stream()
+                    .flatMap(now -> now.events(before.discovered(), before.memory()))
+                    .forEach(events::emit);
+            return next;
+        }
+    }
+
+    /** A node that has given its turn away must still know that after a crash, so the holders are saved before any peer hears of them. */
+    private void publish(RoutingDecision next) {
+        StoredRouteHolders holders = next.memory().holders.ledger();
+        if (holders.equals(routing.get().memory().holders.ledger())) {
+            routing.set(next);
+            return;
+        }
+        synchronized (disk) {
+            disk.save(holders);
+            routing.set(next);
+        }
+    }
+
+    private void testLinks(ConfigWithDiscoveredServices state) {
+        sources.links.follow(
+                state.choices(),
+                inputs.contact().get(),
+                NodeLivenessProbeTarget.ofPeers(state.files(), state.choices().offers()));
+    }
+
+    private void handOn(RoutingDecision before, RoutingDecision now) {
+        // This comes first, so that the peers hear of a new copy and of its condition together.
+        if (!now.state().equals(before.state()) || !now.containerChanges().equals(before.containerChanges())) {
+            followers.watch().run();
+        }
+        if (!Objects.equals(now.report(), before.report())) {
+            waiters.releaseAll();
+            followers.peers().run();
+        }
+        if (!now.state().equals(before.state())) {
+            before.state()
+                    .ifPresent(last ->
+                            now.state().ifPresent(next -> next.movedSince(last).forEach(followers.checker())));
+        }
+        if (!Objects.equals(now.running(), before.running()) || !now.planned().equals(before.planned())) {
+            followers.planner().run();
+        }
+    }
+
+    public PendingLongPolls waiters() {
+        return waiters;
+    }
+
+    /** Returns the reader of this node's Traefik, which is a stage of its own. */
+    public TraefikPoller poller() {
+        return sources.poller;
+    }
+
+    /** Returns what this node's own connections show of the other nodes. */
+    public PeerConnectivityMonitor links() {
+        return sources.links;
+    }
+
+    public RoutesReportedHealthyToPeers healthyRoutes() {
+        return healthyRoutes;
+    }
+
+    /** Returns what other stages read of the last decision. */
+    public CurrentRoutingQueries view() {
+        return view;
+    }
+
+    public Optional<NodeRouteAdvertisement> own() {
+        return view.own();
+    }
+
+    public List<Container> containers() {
+        return view.containers();
+    }
+
+    public List<SiteRequestPathFault> labelFaults() {
+        return view.labelFaults();
+    }
+
+    public List<DiscoveredBackend> watched() {
+        return view.watched();
+    }
+
+    @Override
+    public List<Cause> causes(Instant now) {
+        RoutingDecision last = routing.get();
+        return Stream.concat(
+                        last.discovered().stream().flatMap(details -> details.causes(now).stream()),
+                        last.planned().passed().stream()
+                                .flatMap(name -> Stream.concat(name.outOfTurn(now).stream(), name.split(now).stream())))
+                .toList();
+    }
+
+    @Override
+    public synchronized void configure(Configuration running) {
+        sources.docker.configure(running);
+        if (!started && running.settings().discovery().isPresent()) {
+            started = true;
+            ownWorkers().forEach(PeriodicWorker::start);
+        }
+    }
+
+    @Override
+    public Stream<ThreadHeartbeat> heartbeats() {
+        return Stream.concat(sources.docker.heartbeats(), ownWorkers().map(PeriodicWorker::heartbeat));
+    }
+
+    @Override
+    public void endRest() {
+        ownWorkers().forEach(PeriodicWorker::endRest);
+    }
+
+    private Stream<PeriodicWorker> ownWorkers() {
+        return Stream.of(worker, sources.links.worker(), sources.passing.worker());
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+        sources.close();
+    }
+
+    private void announce(Set<String> updates) {
+        if (healthyRoutes.updates(updates)) {
+            followers.peers().run();
+        }
+    }
+}

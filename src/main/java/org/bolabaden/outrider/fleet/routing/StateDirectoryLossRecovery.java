@@ -1,0 +1,75 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
+import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
+import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
+import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/**
+ * The first seconds of a node that has lost its state directory while its proxies go on serving. Their files have routes, hops and leases
+ * that this process does not know yet. So it changes no file and offers its peers nothing until it has learnt them again. Thread-safe.
+ */
+final class StateDirectoryLossRecovery {
+    // A recovery takes some seconds, and half a minute on an overloaded machine. A hop that fails its test, or a dead
+    // Traefik, ends it by
+    // this limit.
+    private static final Duration LONGEST = Duration.ofSeconds(60);
+
+    private final Deadline end = Deadline.after(LONGEST);
+    private volatile boolean underWay;
+
+    /** Begins a recovery if nothing was saved, and Traefik's directory shows that this node has had peers. */
+    StateDirectoryLossRecovery(NodeSettings settings, SavedRouting saved) {
+        underWay = settings.discovery().isPresent()
+                && saved.routes().isEmpty()
+                && OutriderOwnedRouterFile.rendered(settings.templates()).stream()
+                        .anyMatch(rendered -> Files.exists(OutriderOwnedRouterFile.HOP.beside(rendered)));
+    }
+
+    boolean isUnderWay() {
+        return underWay;
+    }
+
+    /**
+     * Ends the recovery if the decision knows all that the files depend on, or the time is up. Returns true if this call has ended it.
+     *
+     * @param down the peers that are not waited for, since several requests in a row have failed. One late answer must not cost their routes
+     */
+    boolean endsWith(DiscoveryRoutingResult decided, Supplier<Set<NodeName>> down) {
+        boolean ends = underWay && (end.hasPassed() || isComplete(decided, down.get()));
+        if (ends) {
+            underWay = false;
+        }
+        return ends;
+    }
+
+    private static boolean isComplete(DiscoveryRoutingResult decided, Set<NodeName> down) {
+        FleetRoutingInput facts = decided.facts();
+        LatestPeerReports peers = facts.peers();
+        boolean heard = peers.removed()
+                || ConfiguredNodes.of(facts.files()).peers().stream()
+                        .allMatch(peer -> peers.offers().containsKey(peer) || down.contains(peer));
+        return heard
+                && !lacksContainers(facts)
+                && decided.state().choices().areTested()
+                && decided.passed().isTested();
+    }
+
+    /** Returns true if Docker is to be read, and has not answered this process. */
+    static boolean lacksContainers(FleetRoutingInput facts) {
+        return facts.own().docker().isEmpty()
+                && facts.files()
+                        .settings()
+                        .discovery()
+                        .flatMap(DiscoverySettings::docker)
+                        .isPresent();
+    }
+}

@@ -1,0 +1,104 @@
+package org.bolabaden.outrider.health.followed;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.probe.ProbeListener;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.support.observe.ResponseCounts;
+
+/**
+ * Sits before the verdicts, and keeps an {@link EarlyMarkDownPolicy} for each server that a hand-written HAProxy checks itself. Thread-safe.
+ *
+ * <p>A check from services.yaml is the user's word too, so it waits only for a {@linkplain HaproxyCheckTiming#deliberate deliberate} fall, and
+ * no longer than that takes. A server that has lost its role never waits: its clients' writes fail, and no counter shows that.
+ */
+public final class EarlyMarkDownPolicies implements ProbeListener, Stage {
+    private final ProbeListener judge;
+    private final Map<BackendId, EarlyMarkDownPolicy> guards = new HashMap<>();
+    private volatile Map<BackendId, HaproxyServerReport> reports = Map.of();
+    private Map<ServiceName, Service> services = Map.of();
+    private int fall = 1;
+
+    public EarlyMarkDownPolicies(ProbeListener judge) {
+        this.judge = judge;
+    }
+
+    @Override
+    public synchronized void configure(Configuration running) {
+        services = running.registry().services();
+        fall = running.settings().healthChecks().consecutiveFailures();
+    }
+
+    /** Takes what HAProxy says of its servers now, and returns those that have a check in the user's file. */
+    public synchronized Set<BackendId> reported(Map<BackendId, HaproxyServerReport> all) {
+        reports = all;
+        guards.keySet().retainAll(all.keySet());
+        return all.entrySet().stream()
+                .filter(one -> one.getValue().check().isPresent())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    /** Takes HAProxy's counters, and returns the servers whose failed checks they have just confirmed. */
+    public synchronized List<BackendId> counted(Map<BackendId, ResponseCounts> counts) {
+        List<BackendId> confirmed = new ArrayList<>();
+        counts.forEach((id, now) -> {
+            EarlyMarkDownPolicy guard = guards.get(id);
+            if (guard != null && guard.count(now)) {
+                confirmed.add(id);
+            }
+        });
+        return confirmed;
+    }
+
+    /** Notes that HAProxy could not connect a client to the server. */
+    public synchronized void connectionFailed(BackendId id) {
+        Optional.ofNullable(guards.get(id)).ifPresent(EarlyMarkDownPolicy::connectionFailed);
+    }
+
+    @Override
+    public Duration onResult(Backend backend, ProbeResult result) {
+        HaproxyServerReport report = reports.get(backend.id());
+        return report != null && waits(backend, result, report)
+                ? backend.check().schedule().interval()
+                : judge.onResult(backend, result);
+    }
+
+    private synchronized boolean waits(Backend backend, ProbeResult result, HaproxyServerReport report) {
+        Service service = services.get(backend.id().service());
+        if (service == null || service.isExclusive() || service.readsOf().isPresent()) {
+            return false;
+        }
+        EarlyMarkDownPolicy guard = guards.computeIfAbsent(backend.id(), _ -> new EarlyMarkDownPolicy());
+        boolean copied = backend.followed()
+                .filter(server -> server.checking() != ExistingHaproxyServerRef.Checking.AS_WRITTEN)
+                .isPresent();
+        return guard.holdsBack(backend.check(), result, service.section() == ServicesYamlSection.HTTP, fall)
+                && report.state() == HaproxyServerReport.State.UP
+                && report.check()
+                        .filter(check -> copied
+                                || (check.deliberate()
+                                        && (report.answer().fails()
+                                                || !guard.hasFailedFor(check.longestFall(), result.at()))))
+                        .isPresent();
+    }
+
+    @Override
+    public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
+        return judge.oneMore(backend, failed);
+    }
+}

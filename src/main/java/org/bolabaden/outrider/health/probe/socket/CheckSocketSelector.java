@@ -1,0 +1,30 @@
+package org.bolabaden.outrider.health.probe.socket;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+
+/** Creates the check sockets of one thread, and waits until they are ready. */
+public interface CheckSocketSelector extends Closeable {
+
+    /** Uses Linux's system calls where available; else, and with {@code -Doutrider.sockets=jdk}, the JDK's channels. */
+    static CheckSocketSelector open() throws IOException {
+        Optional<SystemCalls> calls =
+                "jdk".equals(System.getProperty("outrider.sockets")) ? Optional.empty() : SystemCalls.ofThisMachine();
+        return calls.isPresent() ? new EpollSocketSelector(calls.get()) : new NioSocketSelector();
+    }
+
+    /**
+     * Creates an unconnected socket for the peer.
+     *
+     * @throws UnsupportedOperationException for an IPv6 address on a machine without IPv6
+     */
+    CheckSocket socket(InetSocketAddress peer, boolean datagrams) throws IOException;
+
+    /** Waits up to the given time until a socket is ready, and runs the action of each ready socket. */
+    void select(long millis) throws IOException;
+
+    /** Ends the current wait in {@link #select}, or else the next one. Any thread may call it. */
+    void wakeup();
+}

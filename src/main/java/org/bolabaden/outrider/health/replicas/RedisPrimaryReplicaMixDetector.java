@@ -1,0 +1,164 @@
+package org.bolabaden.outrider.health.replicas;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+
+/**
+ * Asks the backends of {@linkplain LikelyRedisPoolDetector Redis pools} for their roles, and reports a pool that has a primary and a
+ * replica. It has no schedule: a question follows a check that has passed, so a backend that is down gets none.
+ */
+public final class RedisPrimaryReplicaMixDetector implements Stage, DiagnosticsProvider {
+
+    private static final ServiceName ASKING = new ServiceName("role.outrider.invalid");
+
+    // Roles seldom change. A replica is asked sooner, so that the cause ends soon after it has become independent.
+    private static final Duration USUAL_PAUSE = Duration.ofMinutes(5);
+    private static final Duration SHORT_PAUSE = Duration.ofSeconds(30);
+
+    private final Supplier<Registry> written;
+    private final Function<Backend, CompletionStage<ProbeResult>> prober;
+    private volatile Map<BackendId, Member> members = Map.of();
+
+    private enum Role {
+        UNKNOWN,
+        PRIMARY,
+        REPLICA
+    }
+
+    /** One backend of a pool. The probe engine's thread writes its fields. */
+    private static final class Member {
+        private final Backend backend;
+        private final Service service;
+        private volatile Role role = Role.UNKNOWN;
+        private volatile Instant askedAt = Instant.MIN;
+        private volatile boolean hasFailed;
+
+        Member(Backend backend, Service service) {
+            this.backend = backend;
+            this.service = service;
+        }
+
+        /** A server that was down may have come back in another role. */
+        boolean isDue(Instant now) {
+            Duration pause = hasFailed || role == Role.REPLICA ? SHORT_PAUSE : USUAL_PAUSE;
+            return Duration.between(askedAt, now).abs().compareTo(pause) >= 0;
+        }
+    }
+
+    /**
+     * Creates a watch that knows no pool yet.
+     *
+     * @param written the registry of the user's files, since only there a line can be added
+     * @param prober makes one check
+     */
+    public RedisPrimaryReplicaMixDetector(
+            Supplier<Registry> written, Function<Backend, CompletionStage<ProbeResult>> prober) {
+        this.written = written;
+        this.prober = prober;
+    }
+
+    @Override
+    public void configure(Configuration running) {
+        follow();
+    }
+
+    void follow() {
+        Map<BackendId, Member> next = new HashMap<>();
+        for (Service service : written.get().services().values()) {
+            for (Backend backend : LikelyRedisPoolDetector.askable(service)) {
+                Member known = members.get(backend.id());
+                next.put(
+                        backend.id(),
+                        known != null && known.service.equals(service) ? known : new Member(backend, service));
+            }
+        }
+        members = next;
+    }
+
+    /** Takes the result of a backend's own check. Never blocks. */
+    public void checked(Backend backend, ProbeResult result) {
+        Member member = members.get(backend.id());
+        if (member == null) {
+            return;
+        }
+        if (result.failure().filter(FailureReason::isStandby).isPresent()) {
+            member.role = Role.UNKNOWN;
+        }
+        if (!result.passed()) {
+            member.hasFailed = true;
+        } else if (member.isDue(result.at())) {
+            member.askedAt = result.at();
+            member.hasFailed = false;
+            var _ = prober.apply(member.backend.of(ASKING, member.backend.check()))
+                    .thenAccept(answer -> answered(member, answer));
+        }
+    }
+
+    private static void answered(Member member, ProbeResult answer) {
+        if (answer.passed()) {
+            member.role = Role.PRIMARY;
+        } else if (answer.failure().map(FailureReason::detail).equals(Optional.of("is_replica"))) {
+            member.role = Role.REPLICA;
+        }
+    }
+
+    @Override
+    public List<Cause> causes(Instant now) {
+        Map<BackendId, Member> all = members;
+        return all.values().stream()
+                .filter(member -> member.role == Role.REPLICA)
+                .collect(Collectors.toMap(
+                        member -> member.service.name(), member -> member.service, (first, _) -> first))
+                .values()
+                .stream()
+                .flatMap(service -> cause(service, all, now).stream())
+                .toList();
+    }
+
+    /** A pool of replicas alone is meant for reading, and has no fault. */
+    private static Optional<Cause> cause(Service service, Map<BackendId, Member> all, Instant now) {
+        return first(Role.PRIMARY, service, all)
+                .flatMap(primary -> first(Role.REPLICA, service, all)
+                        .map(replica -> Cause.ofService(
+                                CauseKind.REPLICA,
+                                service.name().value(),
+                                service.name() + " sends writes to a Redis replica",
+                                primary.id().endpoint() + " is a primary and "
+                                        + replica.id().endpoint()
+                                        + " is a replica, which refuses writes, but both get sessions",
+                                "Add the line 'primary: " + LikelyRedisPoolDetector.nameOf(primary, service)
+                                        + "' to tcp."
+                                        + service.name()
+                                        + " in services.yaml. For failover, set sentinel instead (docs/reference/services.md#redis).",
+                                now)));
+    }
+
+    private static Optional<Backend> first(Role role, Service service, Map<BackendId, Member> all) {
+        return service.backends().stream()
+                .filter(backend -> {
+                    Member member = all.get(backend.id());
+                    return member != null && member.role == role;
+                })
+                .findFirst();
+    }
+}

@@ -1,0 +1,45 @@
+package org.bolabaden.outrider.health.sentinel.sessions;
+
+import io.smallrye.mutiny.operators.multi.processors.UnicastProcessor;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicLong;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
+import org.eclipse.microprofile.reactive.messaging.Message;
+
+/**
+ * The bounded buffer of the channel {@code sentinel-signals}. A signal that does not fit is refused, and its Sentinel
+ * is asked again later. That only costs time, because the next answers hold everything that counts. Only one thread may
+ * offer signals.
+ */
+final class SentinelObservationBuffer implements Flow.Publisher<Message<SentinelObservationMessage>> {
+    private final BlockingQueue<Message<SentinelObservationMessage>> waiting;
+    private final UnicastProcessor<Message<SentinelObservationMessage>> channel;
+    private final AtomicLong refused = new AtomicLong();
+
+    SentinelObservationBuffer(int capacity) {
+        waiting = new ArrayBlockingQueue<>(capacity);
+        channel = UnicastProcessor.create(waiting, () -> {});
+    }
+
+    /** Adds the signal, or returns false if the buffer is full. */
+    boolean offer(SentinelObservationMessage signal) {
+        if (waiting.remainingCapacity() == 0) {
+            refused.incrementAndGet();
+            return false;
+        }
+        channel.onNext(Message.of(signal));
+        return true;
+    }
+
+    /** Returns how many signals were refused since the start. */
+    long refused() {
+        return refused.get();
+    }
+
+    @Override
+    public void subscribe(Flow.Subscriber<? super Message<SentinelObservationMessage>> next) {
+        channel.subscribe(next);
+    }
+}

@@ -1,0 +1,89 @@
+package org.bolabaden.outrider.plan;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.MaintenanceWindow;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.health.drain.Drains;
+
+/**
+ * Says which events are muted, and why. A service's events are muted while a service that it depends on has no backend
+ * up. Any events are muted during maintenance windows and drains. Muting has no effect on traffic.
+ *
+ * @param drains the drains in force
+ * @param up tells whether a backend serves or could: it is up, or held
+ * @param now the time to judge by
+ * @param ended the services that were removed or forgotten, and are still checked
+ */
+public record EventMutingRules(
+        Registry registry, Drains drains, Predicate<BackendId> up, Instant now, Set<ServiceName> ended) {
+
+    /** Creates the rules for a fleet in which no service has ended. */
+    public EventMutingRules(Registry registry, Drains drains, Predicate<BackendId> up, Instant now) {
+        this(registry, drains, up, now, Set.of());
+    }
+    /**
+     * Returns rules that mute events only for drains and maintenance windows, and not for a dependency that is down.
+     */
+    public static EventMutingRules planned(Registry registry, Drains drains, Instant now) {
+        return new EventMutingRules(registry, drains, any -> true, now);
+    }
+
+    /** Returns why the events of all the service's backends are muted; empty if they are not. */
+    public Optional<String> reason(Service service) {
+        for (ServiceName parent : service.dependsOn()) {
+            if (down(parent)) {
+                return Optional.of("depends on " + parent + ", which is down");
+            }
+        }
+        Optional<String> window = maintenance(service.maintenance());
+        return window.isEmpty() && ended.contains(service.name())
+                ? Optional.of(service.name() + " was removed or forgotten")
+                : window;
+    }
+
+    /** Why the backend's events are muted; empty: they are not. */
+    public Optional<String> reason(Backend backend) {
+        return registry.service(backend.id().service())
+                .flatMap(service -> reason(service).or(() -> own(service, backend)));
+    }
+
+    /**
+     * Returns the drain, or the node's maintenance window, that mutes this backend's events. The service's own windows
+     * and dependencies are not considered.
+     */
+    Optional<String> own(Service service, Backend backend) {
+        return maintenance(MaintenanceWindowLookup.ofNode(registry, backend))
+                .or(() -> drains.covering(service, backend).map(Drain::toString));
+    }
+
+    /** Returns why trouble with the whole node is expected, a drain or maintenance; empty if it is not. */
+    public Optional<String> reason(NodeName node) {
+        return drains.of(new DrainTarget.OfNode(node))
+                .map(Drain::toString)
+                .or(() -> Optional.ofNullable(registry.nodes().get(node))
+                        .flatMap(known -> maintenance(known.maintenance())));
+    }
+
+    private boolean down(ServiceName parent) {
+        return registry.service(parent)
+                .map(service -> service.backends().stream().noneMatch(backend -> up.test(backend.id())))
+                .orElse(false);
+    }
+
+    private Optional<String> maintenance(List<MaintenanceWindow> windows) {
+        return windows.isEmpty()
+                ? Optional.empty()
+                : MaintenanceWindowLookup.open(windows.stream(), now).map(MaintenanceWindowLookup.Open::toString);
+    }
+}

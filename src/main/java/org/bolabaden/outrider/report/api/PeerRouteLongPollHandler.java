@@ -1,0 +1,94 @@
+package org.bolabaden.outrider.report.api;
+
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.peers.NodeReport;
+import org.bolabaden.outrider.fleet.peers.NodeReportJson;
+import org.bolabaden.outrider.fleet.peers.PeerReportCollector;
+import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.routing.reports.PendingLongPolls;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the long polls of peers that want to learn at once when this node's offered routes change. The requests wait
+ * here before they enter the {@code GetRequestConcurrencyLimit}, so that they hold neither a thread nor another client's turn.
+ */
+@ApplicationScoped
+class PeerRouteLongPollHandler {
+    /**
+     * The longest wait, which equals the longest interval that a peer may have between polls ({@code peers.interval}).
+     */
+    private static final long LONGEST_MILLIS = 60_000;
+
+    private static final Pattern MILLIS = Pattern.compile("[0-9]{1,9}");
+
+    private final Vertx vertx;
+    private final RoutingDecisionLoop discovery;
+    private final PendingLongPolls waiting;
+
+    // Hashing a thousand routes for each poll would cost more than answering it.
+    private final MemoizedResult<String> ownEnd = new MemoizedResult<>();
+
+    PeerRouteLongPollHandler(Vertx vertx, SidecarComponents stages) {
+        this.vertx = vertx;
+        this.discovery = stages.discovery();
+        this.waiting = discovery.waiters();
+    }
+
+    /**
+     * Continues a request at once, unless it is a long poll from a peer that already knows this node's offers. Call it
+     * on the request's event loop.
+     */
+    void await(HttpServerRequest request, Runnable next) {
+        long millis = patience(request);
+        if (millis == 0) {
+            next.run();
+            return;
+        }
+        Context loop = vertx.getOrCreateContext();
+        Runnable one = () -> loop.runOnContext(_ -> next.run());
+        waiting.add(one);
+        // Compare only after the request is registered, so that a change at this very moment is not missed.
+        if (knows(
+                request.getHeader("If-None-Match"),
+                discovery.own(),
+                discovery.healthyRoutes().routes())) {
+            vertx.setTimer(millis, over -> waiting.release(one));
+        } else {
+            waiting.release(one);
+        }
+    }
+
+    private static long patience(HttpServerRequest request) {
+        return Optional.ofNullable(request.getHeader(PeerReportCollector.WAIT))
+                .filter(wanted -> request.path().equals(NodeReportJson.PATH)
+                        && MILLIS.matcher(wanted).matches())
+                .map(wanted -> Math.min(Long.parseLong(wanted), LONGEST_MILLIS))
+                .orElse(0L);
+    }
+
+    /**
+     * Returns the ETag of this node's report to its peers. It ends in a hash of the offered routes and of which are
+     * healthy, so that a long poll can tell whether the peer already knows both.
+     */
+    static String tag(String content, NodeReport view) {
+        return '"' + content + end(view.offers(), view.healthyRoutes());
+    }
+
+    private boolean knows(@Nullable String tag, Optional<NodeRouteAdvertisement> offers, Set<String> healthyRoutes) {
+        return tag != null && tag.endsWith(ownEnd.of(List.of(offers, healthyRoutes), () -> end(offers, healthyRoutes)));
+    }
+
+    private static String end(Optional<NodeRouteAdvertisement> offers, Set<String> healthyRoutes) {
+        return "-" + Integer.toHexString(31 * offers.hashCode() + healthyRoutes.hashCode()) + '"';
+    }
+}

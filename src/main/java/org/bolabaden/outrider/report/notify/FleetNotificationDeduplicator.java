@@ -1,0 +1,192 @@
+package org.bolabaden.outrider.report.notify;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
+import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport.Delivered;
+import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport.Phase;
+import org.bolabaden.outrider.report.verdict.RedeployAlertSuppression;
+import org.bolabaden.outrider.support.observe.AlertType;
+import org.bolabaden.outrider.support.observe.Event;
+
+/**
+ * What the whole fleet has delivered to one receiver, as far as this node knows. Not thread-safe.
+ *
+ * <ul>
+ *   <li>A problem that a peer has delivered counts as told here too. So any node can send its repetition or its all-clear.
+ *   <li>The all-clear waits until no peer that answers still sees the problem, and for a while for the rest of its incident.
+ *   <li>A problem that outlasts a peer's all-clear is told again.
+ * </ul>
+ *
+ * Nothing is stored, and no clocks are compared. Without a peer's word, this node sends.
+ */
+final class FleetNotificationDeduplicator {
+    // Long enough for a peer that restarts to learn of the all-clear.
+    private static final Duration CLEARED_KEPT = Duration.ofMinutes(10);
+    // The nodes see one event within this time. Later it is another one.
+    private static final Duration SAME_EVENT = Duration.ofSeconds(30);
+    // The containers of a host that is back need a while to start.
+    private static final Duration FOR_THE_REST = RedeployAlertSuppression.LONGEST;
+
+    private final AlertDedupKeys names;
+    private final Map<FaultDedupKey, Delivered> known = new LinkedHashMap<>();
+    private final Map<Delivered, Instant> clearedUntil = new LinkedHashMap<>();
+    private Map<String, List<Delivered>> heard = Map.of();
+
+    FleetNotificationDeduplicator(String node) {
+        names = new AlertDedupKeys(node);
+    }
+
+    /** Takes the present reports of the peers that answer. */
+    void hear(Collection<AlertDeliveryReport> peers, Instant now) {
+        clearedUntil.values().removeIf(until -> until.isBefore(now) || until.isAfter(now.plus(CLEARED_KEPT)));
+        heard = peers.stream()
+                .flatMap(peer -> peer.delivered().stream())
+                .collect(Collectors.groupingBy(Delivered::problem));
+    }
+
+    /** Returns the notice with what the peers have delivered of it, or empty if nothing of it is left to tell. */
+    Optional<FaultNotificationState> compared(FaultDedupKey key, FaultNotificationState notice, Instant now) {
+        if (heard.isEmpty()) {
+            return Optional.of(notice);
+        }
+        Delivered own = known.get(key);
+        if (own != null && isCleared(own)) {
+            clear(key, now);
+            return notice.isOver() ? Optional.empty() : Optional.of(notice.untold());
+        }
+        String problem = own == null ? names.of(key, notice) : own.problem();
+        Optional<Delivered> theirs = uncleared(problem).reduce(FleetNotificationDeduplicator::merged);
+        if (theirs.isPresent()) {
+            return Optional.of(adopt(key, notice, theirs.get(), now));
+        }
+        boolean clearedDuringRestart = own == null && notice.isOver() && heard.containsKey(problem);
+        return clearedDuringRestart ? Optional.empty() : Optional.of(notice);
+    }
+
+    private FaultNotificationState adopt(
+            FaultDedupKey key, FaultNotificationState notice, Delivered theirs, Instant now) {
+        if (theirs.level().compareTo(notice.event().level()) < 0) {
+            return notice;
+        }
+        Delivered own = known.get(key);
+        known.merge(key, theirs, FleetNotificationDeduplicator::merged);
+        return own == null || notice.worse() || theirs.messages() > own.messages() ? notice.toldAt(now) : notice;
+    }
+
+    /** Nodes that each sent in doubt agree on the smaller incident, so that one all-clear ends it. */
+    private static Delivered merged(Delivered one, Delivered other) {
+        return new Delivered(
+                one.problem(),
+                Collections.min(List.of(one.incident(), other.incident())),
+                Phase.OPEN,
+                Collections.max(List.of(one.level(), other.level())),
+                Math.max(one.messages(), other.messages()));
+    }
+
+    private Stream<Delivered> heardOf(String problem) {
+        return heard.getOrDefault(problem, List.of()).stream();
+    }
+
+    private Stream<Delivered> uncleared(String problem) {
+        return heardOf(problem).filter(one -> !isCleared(one));
+    }
+
+    private boolean isCleared(Delivered one) {
+        return clearedUntil.containsKey(cleared(one.problem(), one.incident()))
+                || heardOf(one.problem())
+                        .anyMatch(other -> other.phase() == Phase.CLEARED
+                                && other.incident().equals(one.incident()));
+    }
+
+    private static Delivered cleared(String problem, String incident) {
+        return new Delivered(problem, incident, Phase.CLEARED, Event.Level.INFO, 1);
+    }
+
+    /** Returns true if a peer has delivered this one-off event. An unclean stop is known if a peer has reported this node as down. */
+    boolean hasNews(FaultDedupKey key, FaultNotificationState notice) {
+        return key.kind().equals(AlertType.UNCLEAN_STOP.word())
+                ? uncleared(names.ofOwnOutage()).findAny().isPresent()
+                : heard.containsKey(names.ofNews(key, notice));
+    }
+
+    /** Returns the problems that are over here, and whose all-clear has to wait. */
+    Set<FaultDedupKey> unfinished(Map<FaultDedupKey, FaultNotificationState> notices, AlertDelay delay, Instant now) {
+        Set<String> incidents = Stream.concat(
+                        report(notices, now).stream(), heard.keySet().stream().flatMap(this::uncleared))
+                .filter(one -> one.phase() == Phase.OPEN)
+                .map(Delivered::incident)
+                .collect(Collectors.toSet());
+        Set<FaultDedupKey> waiting = new HashSet<>();
+        notices.forEach((key, notice) -> notice.end().ifPresent(end -> {
+            Delivered own = known.get(key);
+            if (own != null
+                    && (uncleared(own.problem()).anyMatch(one -> one.phase() == Phase.OPEN)
+                            || (incidents.contains(own.incident())
+                                    && isWithin(FOR_THE_REST.plus(delay.untilRecovery()), end.at(), now)))) {
+                waiting.add(key);
+            }
+        }));
+        return waiting;
+    }
+
+    private static boolean isWithin(Duration time, Instant since, Instant now) {
+        return Duration.between(since, now).abs().compareTo(time) < 0;
+    }
+
+    /** Records that this node has delivered the problem, its repetition or its end. */
+    void sent(FaultDedupKey key, FaultNotificationState notice, Instant now) {
+        Delivered before = known.get(key);
+        Event.Level level = notice.event().level();
+        known.put(
+                key,
+                before == null
+                        ? new Delivered(names.of(key, notice), names.ofIncident(key, notice, now), Phase.OPEN, level, 1)
+                        : new Delivered(before.problem(), before.incident(), Phase.OPEN, level, before.messages() + 1));
+        if (notice.isOver()) {
+            clear(key, now);
+        }
+    }
+
+    void sentNews(FaultDedupKey key, FaultNotificationState notice, Instant now) {
+        clearedUntil.put(cleared(names.ofNews(key, notice), ""), now.plus(SAME_EVENT));
+    }
+
+    private void clear(FaultDedupKey key, Instant now) {
+        Optional.ofNullable(known.remove(key))
+                .ifPresent(own -> clearedUntil.put(cleared(own.problem(), own.incident()), now.plus(CLEARED_KEPT)));
+    }
+
+    /** Returns what the peers are told. */
+    List<Delivered> report(Map<FaultDedupKey, FaultNotificationState> notices, Instant now) {
+        List<Delivered> all = new ArrayList<>();
+        notices.forEach((key, notice) -> {
+            Delivered own = known.get(key);
+            if (own != null && !couldHideAnOutage(notice, now)) {
+                all.add(own.in(notice.isOver() ? Phase.ENDED : Phase.OPEN));
+            }
+        });
+        return Stream.concat(all.stream(), clearedUntil.keySet().stream())
+                .limit(AlertDeliveryReport.MAX_PROBLEMS)
+                .toList();
+    }
+
+    /** A dead proxy takes all sites from this node's visitors. If a peer loses one of them later, that is another outage. */
+    private boolean couldHideAnOutage(FaultNotificationState notice, Instant now) {
+        return notice.alarm()
+                        .filter(alarm -> alarm.isSiteBehindProxyOf(names.node()))
+                        .isPresent()
+                && !isWithin(SAME_EVENT, notice.since(), now);
+    }
+}

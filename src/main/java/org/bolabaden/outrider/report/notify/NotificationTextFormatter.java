@@ -1,0 +1,233 @@
+package org.bolabaden.outrider.report.notify;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.support.observe.AlertType;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.NameListFormatter;
+import org.bolabaden.outrider.support.observe.PrintableText;
+
+/** Formats a message as text: a title, and one line for each item. */
+final class NotificationTextFormatter {
+    private static final int LONGEST_REASON = 300;
+
+    private NotificationTextFormatter() {}
+
+    /** Returns a one-line title that sums up the message. */
+    static String title(NotificationMessage message) {
+        if (message.test()) {
+            return message.node() + ": test message";
+        }
+        List<NotificationLine> items = message.items();
+        if (items.isEmpty()) {
+            return message.node() + ": the alert queue overflowed";
+        }
+        NotificationLine first = items.stream()
+                .filter(item -> item.level() != Event.Level.INFO)
+                .findFirst()
+                .orElse(items.getFirst());
+        List<NotificationLine> leading =
+                items.stream().filter(item -> item.kind() == first.kind()).toList();
+        return message.node() + ": " + outages(leading).orElseGet(() -> others(leading));
+    }
+
+    /** Names the root cause and then the sites that are down or back; empty if the items, which are of one kind, have no outage. */
+    private static Optional<String> outages(List<NotificationLine> items) {
+        return Stream.of(
+                        items.stream().filter(item -> item.is(AlertType.NODE_DOWN)),
+                        items.stream()
+                                .filter(item -> NotificationMessage.isTrouble(item.kind())
+                                        && item.alarm()
+                                                .filter(AlertInstance::isRootFault)
+                                                .isPresent())
+                                .limit(1),
+                        items.stream().filter(item -> item.is(AlertType.SITE_DOWN)))
+                .map(Stream::toList)
+                .filter(alike -> !alike.isEmpty())
+                .map(NotificationTextFormatter::sentence)
+                .reduce((cause, effect) -> cause + "; " + effect);
+    }
+
+    /** Says the first item, and names the services of the others. */
+    private static String others(List<NotificationLine> items) {
+        NotificationLine first = items.getFirst();
+        List<String> services = items.stream()
+                .filter(item -> !item.service().equals(first.service()))
+                .flatMap(item -> item.service().stream())
+                .distinct()
+                .map(NotificationTextFormatter::oneLine)
+                .toList();
+        return sentence(List.of(first))
+                + (services.isEmpty() ? "" : "; other alerts or events for " + NameListFormatter.of(services));
+    }
+
+    /** Says what has happened to one item, or to several sites or nodes alike. */
+    private static String sentence(List<NotificationLine> alike) {
+        NotificationLine first = alike.getFirst();
+        if (first.alarm().isEmpty()) {
+            return subject(first) + summary(first);
+        }
+        AlertInstance alarm = first.alarm().get();
+        List<String> names = alike.stream()
+                .flatMap(item -> item.alarm().stream())
+                .map(one -> oneLine(one.subject()))
+                .toList();
+        String what = alike.size() == 1 ? alarm.title() : NameListFormatter.are(names) + " down";
+        String lasted = first.lasted().map(NotificationTextFormatter::duration).orElse("");
+        return switch (first.kind()) {
+            case BAD, NEWS -> what;
+            case STILL -> "still: " + what;
+            case OVER ->
+                alarm.isOutage()
+                        ? NameListFormatter.are(names) + " back, after " + lasted
+                        : "resolved after " + lasted + ": " + what;
+            case FORGOTTEN ->
+                alarm.isOutage()
+                        ? NameListFormatter.are(names)
+                                + " removed or in maintenance (not recovered); alert closed after " + lasted
+                        : "alert closed without recovery after " + lasted + ": " + what;
+            case BRIEF ->
+                NameListFormatter.are(names) + " back from a short outage"
+                        + (first.times() > 1 ? " (" + first.times() + " times)" : "");
+        };
+    }
+
+    /** Returns the items that get a line. An event gets none if it is a detail of what the verdict says about its service or backend. */
+    static List<NotificationLine> shown(NotificationMessage message) {
+        Set<Concern> said = message.items().stream()
+                .filter(item -> item.is(AlertType.SITE_DOWN)
+                        || (item.is(AlertType.FAULT) && item.backend().isPresent()))
+                .map(item -> new Concern(item.kind(), item.service(), item.backend()))
+                .collect(Collectors.toSet());
+        return message.items().stream()
+                .filter(item -> item.alarm().isPresent()
+                        || !(said.contains(new Concern(item.kind(), item.service(), item.backend()))
+                                || said.contains(new Concern(item.kind(), item.service(), Optional.empty()))))
+                .toList();
+    }
+
+    private record Concern(NotificationLine.Kind kind, Optional<String> service, Optional<String> backend) {}
+
+    /** Returns one line for each item that is {@link #shown}, in the message's order. */
+    static List<String> lines(NotificationMessage message) {
+        return message.test()
+                ? List.of("This is a test by 'outrider notify --test'. Nothing is wrong.")
+                : shown(message).stream().map(NotificationTextFormatter::line).toList();
+    }
+
+    /** Returns as many lines as fit into that many UTF-16 units, and after them all remarks. */
+    static String body(NotificationMessage message, int most) {
+        String remarks = remarks(message).stream().map(remark -> "\n" + remark).collect(Collectors.joining());
+        return (fitting(lines(message), most - remarks.length()) + remarks).stripLeading();
+    }
+
+    /** Returns the additional remarks: other open problems, a delay, and dropped events. */
+    static List<String> remarks(NotificationMessage message) {
+        List<String> remarks = new ArrayList<>();
+        long said = message.items().stream()
+                .filter(item -> item.kind() == NotificationLine.Kind.BAD || item.kind() == NotificationLine.Kind.STILL)
+                .count();
+        if (message.open() > said) {
+            remarks.add(message.open() - said + " more from earlier alerts "
+                    + (message.open() - said == 1 ? "is" : "are") + " still unresolved");
+        }
+        message.heldBack()
+                .ifPresent(late -> remarks.add("delayed for " + duration(late)
+                        + ", by the rate limit most_per_hour or because the receiver could not be reached"));
+        if (message.missed() > 0) {
+            remarks.add(message.missed() + " more events did not fit into the alert queue; the event log has them");
+        }
+        return remarks;
+    }
+
+    private static String line(NotificationLine item) {
+        // A cause of several sites has a line of its own, which has the remedy once.
+        String remedy = item.alarm()
+                .filter(alarm -> NotificationMessage.isTrouble(item.kind())
+                        && alarm.service().equals(alarm.cause().about().service()))
+                .map(AlertInstance::remedy)
+                .orElse("");
+        return symbol(item) + " " + sentence(List.of(item)) + reason(item) + (remedy.isEmpty() ? "" : " → " + remedy);
+    }
+
+    private static String symbol(NotificationLine item) {
+        return switch (item.kind()) {
+            case BAD, STILL -> "✖";
+            case NEWS -> "•";
+            case OVER -> "✔";
+            case FORGOTTEN -> "–";
+            case BRIEF -> "↺";
+        };
+    }
+
+    private static String subject(NotificationLine item) {
+        String who = Stream.concat(item.service().stream(), item.backend().stream())
+                .map(NotificationTextFormatter::oneLine)
+                .collect(Collectors.joining(" "));
+        return who.isEmpty() ? "" : who + ": ";
+    }
+
+    private static String summary(NotificationLine item) {
+        String what = item.event().replace('_', ' ');
+        String lasted = item.lasted().map(NotificationTextFormatter::duration).orElse("");
+        String said =
+                switch (item.kind()) {
+                    case BAD, NEWS -> what;
+                    case STILL -> "still " + what;
+                    case OVER -> what + " is resolved after " + lasted;
+                    case FORGOTTEN -> what + " alert closed without recovery after " + lasted;
+                    case BRIEF -> what + " for " + lasted + ", resolved before the alert was sent";
+                };
+        return item.times() > 1 ? said + " (" + item.times() + " times)" : said;
+    }
+
+    private static String reason(NotificationLine item) {
+        String reason = shortened(oneLine(item.reason()), LONGEST_REASON);
+        return reason.isEmpty() ? "" : ": " + reason;
+    }
+
+    private static String oneLine(String text) {
+        return PrintableText.line(text, Integer.MAX_VALUE);
+    }
+
+    /** Shortens the text to at most the given number of UTF-16 units, with an ellipsis if it is cut. */
+    static String shortened(String text, int most) {
+        return text.length() <= most ? text : PrintableText.beginning(text, most - 1) + "…";
+    }
+
+    static String duration(Duration duration) {
+        long seconds = Math.max(0, duration.toSeconds());
+        if (seconds < 1) {
+            return String.format(Locale.ROOT, "%.1f s", Math.max(0, duration.toMillis()) / 1e3);
+        }
+        if (seconds < 120) {
+            return seconds + " s";
+        }
+        if (seconds < 7_200) {
+            return seconds / 60 + " min";
+        }
+        return seconds < 172_800 ? seconds / 3_600 + " h" : seconds / 86_400 + " d";
+    }
+
+    /** Joins as many lines as fit into the given number of UTF-16 units, and adds a count of those left out. */
+    static String fitting(List<String> lines, int most) {
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < lines.size(); i++) {
+            String more = "… and " + (lines.size() - i) + " more";
+            String line = shortened(lines.get(i), Math.max(1, most / 2));
+            boolean last = i == lines.size() - 1;
+            int room = most - text.length() - (last ? 0 : more.length() + 1);
+            if (line.length() > room) {
+                return text.append(more).toString();
+            }
+            text.append(line).append(last ? "" : "\n");
+        }
+        return text.toString();
+    }
+}

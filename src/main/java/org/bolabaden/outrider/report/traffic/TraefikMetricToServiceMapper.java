@@ -1,0 +1,122 @@
+package org.bolabaden.outrider.report.traffic;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.traefik.TraefikMetricKey;
+import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+
+/** Tells for which service, and in which role, Traefik has counted a series of requests. Pure. */
+final class TraefikMetricToServiceMapper {
+    private static final String PROVIDER = "@file";
+
+    private final DiscoveryRules rules;
+    private final Map<String, Service> services = new HashMap<>();
+    private final Map<String, ServiceName> byRouter = new HashMap<>();
+    private final Map<String, ServiceName> byTraefikService = new HashMap<>();
+    private final Map<ServiceName, ServiceName> countedWith = new HashMap<>();
+
+    /** What this node's Traefik does with the requests. */
+    enum Role {
+        /** A label's router gives them to this node's container. They come from visitors, peers and checks. */
+        CONTAINER,
+        /** They come from visitors, and go on to a node that counts them. */
+        HOP,
+        /** They come from visitors, and go to backends that do not count them. */
+        BACKENDS
+    }
+
+    record Counted(ServiceName service, Role role) {}
+
+    /**
+     * Finds the routers of this node's containers.
+     *
+     * @param traefik Traefik's configuration apart from Outrider's
+     */
+    TraefikMetricToServiceMapper(Registry registry, Optional<TraefikConfig> traefik) {
+        rules = registry.discovery();
+        Map<String, ServiceName> byRule = new HashMap<>();
+        for (Service service : registry.services().values()) {
+            services.put(service.name().value(), service);
+            if (service.hasLocal()) {
+                service.route().ifPresent(route -> byRule.put(route.rule(), service.name()));
+            }
+        }
+        traefik.ifPresent(config -> {
+            Map<String, List<String>> children = config.http().countedServices();
+            config.http().routers().values().stream()
+                    // A child router's requests have been counted by its root.
+                    .filter(router -> router.parentRefs().isEmpty())
+                    .sorted(Comparator.comparing(Router::name))
+                    .forEach(router -> add(router, byRule, children.getOrDefault(router.shortName(), List.of())));
+        });
+    }
+
+    /** Traefik does not count by host, so a router with several hosts counts for the first of them. */
+    private void add(Router router, Map<String, ServiceName> byRule, List<String> traefikServices) {
+        List<ServiceName> served = router.rule().stream()
+                .flatMap(rule -> hosts(rule).flatMap(host -> HostPatterns.restricted(rule, host).stream()))
+                .map(Rule::text)
+                .flatMap(rule -> Stream.ofNullable(byRule.get(rule)))
+                .toList();
+        if (!served.isEmpty()) {
+            ServiceName first = served.getFirst();
+            byRouter.put(router.name(), first);
+            traefikServices.forEach(name -> byTraefikService.putIfAbsent(name, first));
+            served.forEach(service -> countedWith.putIfAbsent(service, first));
+        }
+    }
+
+    /** A router that also takes hosts which are no services counts for none. */
+    private Stream<HostNameOrWildcard> hosts(Rule rule) {
+        List<HostNameOrWildcard> patterns = HostPatterns.in(rule);
+        if (rule.takesUnnamedHosts()
+                && (patterns.isEmpty() || !patterns.stream().allMatch(rules::hasEntry))) {
+            return Stream.empty();
+        }
+        Stream<String> names = Stream.concat(
+                rule.matchers().flatMap(matcher -> matcher.hosts().stream()), HostPatterns.apexes(rule, patterns));
+        return Stream.concat(patterns.stream(), names.map(HostNameOrWildcard::new));
+    }
+
+    /** Returns the service under which the requests for this one's container are counted. */
+    ServiceName countedWith(ServiceName service) {
+        return countedWith.getOrDefault(service, service);
+    }
+
+    /** Returns the service of a series that a label's router has counted. */
+    Optional<Counted> ofContainer(TraefikMetricKey series) {
+        return Optional.ofNullable(
+                        series.router().isEmpty()
+                                ? byTraefikService.get(series.service())
+                                : byRouter.get(series.router()))
+                .map(service -> new Counted(service, Role.CONTAINER));
+    }
+
+    /**
+     * Returns the service of a series that Outrider's routers have counted. {@code builtin:traefik-http} names a
+     * service's parts by its name, a colon and a suffix. The routers {@code :direct} and {@code :again} get requests that
+     * another node has counted.
+     */
+    Optional<Counted> ofOwnRouter(TraefikMetricKey series) {
+        if (!series.service().endsWith(PROVIDER)
+                || series.router().contains(":direct")
+                || series.router().contains(":again")) {
+            return Optional.empty();
+        }
+        String name = series.service().substring(0, series.service().length() - PROVIDER.length());
+        return Optional.ofNullable(services.get(name.split(":", 2)[0]))
+                .map(service -> new Counted(service.name(), service.route().isPresent() ? Role.HOP : Role.BACKENDS));
+    }
+}

@@ -1,0 +1,105 @@
+package org.bolabaden.outrider.sidecar;
+
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
+import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
+import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.health.verdicts.ReducedCheckFrequencyPolicy;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
+
+/**
+ * The calls from a stage to stages that are made after it. A stage gets them in its constructor, and must not make them before all
+ * stages exist.
+ */
+final class CircularDependencyCallbacks {
+    private final Supplier<SidecarComponents> stages;
+    private final Supplier<HealthCheckStages> checks;
+    private final ComponentLifecycle running;
+
+    CircularDependencyCallbacks(
+            Supplier<SidecarComponents> stages, Supplier<HealthCheckStages> checks, ComponentLifecycle running) {
+        this.stages = stages;
+        this.checks = checks;
+        this.running = running;
+    }
+
+    PeerReportTracker.Inputs peerInputs() {
+        return new PeerReportTracker.Inputs(
+                () -> stages().report(),
+                () -> stages().discovery().running(),
+                () -> stages().drains().inForce(),
+                () -> stages().editions().edition(),
+                () -> checks.get().sharing(),
+                service -> stages().primaries().offeredAt(service, stages().services()));
+    }
+
+    PeerReportTracker.Followers peerFollowers() {
+        return new PeerReportTracker.Followers(
+                () -> stages().planner().replan(),
+                this::onOffers,
+                () -> stages().certificates().heard(),
+                running::followMembership);
+    }
+
+    RoutingDecisionLoop.Followers routingFollowers(PeerReportTracker peers) {
+        return new RoutingDecisionLoop.Followers(
+                running::follow,
+                peers::publishSoon,
+                () -> checks.get().watch().follow(),
+                backend -> engine().probeSoon(backend));
+    }
+
+    ProbeEngine engine() {
+        return checks.get().engine();
+    }
+
+    HealthTracker health() {
+        return checks.get().health();
+    }
+
+    ReducedCheckFrequencyPolicy sharedPacing() {
+        return (backend, settled) -> checks.get().sharing().pace(backend, settled);
+    }
+
+    void onTraefik(TraefikSnapshot snapshot, boolean pending) {
+        stages().traefik().take(snapshot, pending);
+    }
+
+    void onCertificates() {
+        stages().orderer().changed();
+    }
+
+    void onCommit() {
+        running.reload(false);
+    }
+
+    Optional<BackendVerdict> verdict(BackendId backend) {
+        return health().of(backend).map(BackendHealth::verdict);
+    }
+
+    void onVerdict(BackendVerdictChange change) {
+        stages().otlp()
+                .ifPresent(export -> export.judged(
+                        change, stages().health().of(change.backend().id()).flatMap(BackendHealth::last)));
+        stages().healthEvents().changed(change);
+        stages().discovery().heard();
+        stages().peers().publishSoon();
+        stages().planner().replan();
+    }
+
+    private void onOffers() {
+        stages().discovery().heard();
+        checks.get().watch().heard();
+    }
+
+    private SidecarComponents stages() {
+        return stages.get();
+    }
+}

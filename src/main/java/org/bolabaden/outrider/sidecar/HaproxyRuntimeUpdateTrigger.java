@@ -1,0 +1,44 @@
+package org.bolabaden.outrider.sidecar;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.PlanToApply;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.report.stages.SidecarComponents;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+
+/**
+ * Hands each new plan to the stage that updates HAProxy over its runtime socket. That stage works on the latest plan on
+ * its own thread.
+ */
+@ApplicationScoped
+class HaproxyRuntimeUpdateTrigger {
+    private final SidecarComponents stages;
+
+    HaproxyRuntimeUpdateTrigger(SidecarComponents stages) {
+        this.stages = stages;
+    }
+
+    @Incoming(PlanChannel.PLANS)
+    void follow(PlanToApply update) {
+        stages.haproxy().ifPresent(haproxy -> haproxy.applier().submit(certain(update.plan()), update.causedAt()));
+    }
+
+    /**
+     * Leaves the discovered services out while the node recovers its lost state. It knows only some of their copies so long, and would give
+     * the sessions to one that stands by.
+     */
+    private Plan certain(Plan plan) {
+        if (!PlannedRouting.of(plan).recovering()) {
+            return plan;
+        }
+        Map<ServiceName, ServicePlan> written = new LinkedHashMap<>(plan.services());
+        written.keySet()
+                .retainAll(stages.registry().running().registry().services().keySet());
+        return plan.with(written);
+    }
+}

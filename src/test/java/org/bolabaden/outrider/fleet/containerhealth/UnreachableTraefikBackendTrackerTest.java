@@ -1,0 +1,70 @@
+package org.bolabaden.outrider.fleet.containerhealth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.DiscoveredServices;
+import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.FailureReason.Kind;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
+import org.junit.jupiter.api.Test;
+
+/** What the greetings of an edge mean for the containers behind it. */
+class UnreachableTraefikBackendTrackerTest {
+    private static final ConsecutiveProbeFailures PASSED =
+            ConsecutiveProbeFailures.NONE.after(result(Optional.empty()));
+
+    private final TraefikProbeRateLimiter budget = new TraefikProbeRateLimiter(() -> 0);
+
+    private static ProbeResult result(Optional<FailureReason> failure) {
+        return new ProbeResult(Instant.EPOCH, new ProbeResult.Timings(0, 0, 0, 0, 0), failure, Optional.empty(), 0);
+    }
+
+    private static ConsecutiveProbeFailures failed(Kind kind, int times) {
+        return times == 0 ? PASSED : failed(kind, times - 1).after(result(Optional.of(new FailureReason(kind))));
+    }
+
+    private ContainerProbeDecision advice(ConsecutiveProbeFailures greetings, boolean promptTwin) {
+        return UnreachableTraefikBackendTracker.advice(
+                greetings, ContainerProbeDecision.WELL, budget, () -> promptTwin);
+    }
+
+    @Test
+    void onlyAnEdgeThatTakesNoConnectionBringsOnRequestsForItsTwins() {
+        Backend backend = DiscoveredServices.of("shop.example.org")
+                .at("birch", "https://10.8.0.2")
+                .build()
+                .backends()
+                .getFirst();
+        DiscoveredBackend twin = new DiscoveredBackend(backend, "shop", true, false, Optional.empty());
+        UnreachableTraefikBackendTracker byEdge = new UnreachableTraefikBackendTracker();
+        byEdge.follow(List.of(twin));
+
+        assertThat(byEdge.seen(backend.address(), failed(Kind.CONNECT_TIMEOUT, 1)))
+                .containsExactly(twin);
+        assertThat(advice(failed(Kind.CONNECT_TIMEOUT, 1), true)).isEqualTo(ContainerProbeDecision.ASK);
+        assertThat(byEdge.seen(backend.address(), failed(Kind.RESPONSE_TIMEOUT, 1)))
+                .isEmpty();
+        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 1), true)).isEqualTo(ContainerProbeDecision.WELL);
+    }
+
+    @Test
+    void anEdgeThatHangsTakesItsContainersOutWithoutARequest() {
+        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 2), false)).isInstanceOf(ContainerProbeDecision.Dead.class);
+    }
+
+    @Test
+    void anEdgeThatAnswersLateLosesOnlyTheContainersThatATwinServesSooner() {
+        budget.answered(Duration.ofSeconds(1).toNanos());
+
+        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 5), false)).isEqualTo(ContainerProbeDecision.WELL);
+        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 2), true)).isInstanceOf(ContainerProbeDecision.Dead.class);
+    }
+}

@@ -1,0 +1,117 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.advertised.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedTraefikCapabilities;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.advertised.Offers;
+import org.bolabaden.outrider.fleet.discovery.advertised.WildcardRouter;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which routers of all nodes node1 takes into account for one host. */
+class FleetRoutersForHostNameTest {
+    private static final String HOST = "example.org";
+    private static final AdvertisedRoute SITE = route(HOST);
+    private static final AdvertisedRoute API = route(HOST, SITE.rule() + " && PathPrefix(`/api`)", "api", 80, NOW);
+    private static final String ALL_HOSTS = "Host(`example.org`) || HostRegexp(`.+`)";
+
+    private final Map<NodeName, NodeRouteAdvertisement> offers = new TreeMap<>();
+
+    private static WildcardRouter wide(String rule, int priority, EntryPointScheme scheme) {
+        return new WildcardRouter("rest@file", Optional.of(Rule.asWritten(rule)), priority, scheme);
+    }
+
+    private static WildcardRouter catchAll(int priority) {
+        return wide(ALL_HOSTS, priority, EntryPointScheme.HTTPS);
+    }
+
+    /** An unshared router for all of the host, as which a catch-all that names the host is reported too. */
+    private static HomeRouter unshared(int priority) {
+        return new HomeRouter(new HostNameOrWildcard(HOST), priority, SITE.rule(), Set.of(EntryPointScheme.HTTPS));
+    }
+
+    private void has(int node, WildcardRouter wide, HomeRouter... home) {
+        NodeRouteAdvertisement plain = at("10.8.0." + node);
+        AdvertisedTraefikCapabilities facts = new AdvertisedTraefikCapabilities(
+                true, true, true, List.of(wide), List.of(), Map.of(), NodeLinkReport.WHOLE);
+        offers.put(
+                node(node),
+                new NodeRouteAdvertisement(
+                        plain.edge(),
+                        plain.plainEdge(),
+                        plain.entryPoints(),
+                        List.of(),
+                        List.of(),
+                        List.of(home),
+                        Optional.empty(),
+                        Optional.of(facts)));
+    }
+
+    private FleetRoutersForHostName host() {
+        return FleetRoutersForHostName.byHost(HERE, offers).get(new HostNameOrWildcard(HOST));
+    }
+
+    @Test
+    void aHostHasTheRoutesAndUnsharedRoutersOfAllNodesAndNoneOfAnotherHost() {
+        offers.put(node(1), Offers.keeping(at("10.8.0.1", SITE), HOST, SITE.rule(), 5));
+        offers.put(node(2), Offers.keeping(at("10.8.0.2", API, route("blog.example.org")), HOST, SITE.rule(), 7));
+
+        assertThat(host().allRoutes()).containsExactly(SITE, API);
+        assertThat(host().allHome()).containsExactly(unshared(5), unshared(7));
+    }
+
+    @Test
+    void aCatchAllThatBothNodesHaveIsEachNodesOwnWhateverItsPriority() {
+        has(1, catchAll(1), unshared(1));
+        has(2, catchAll(40), unshared(40));
+
+        assertThat(host().wide()).containsExactly(unshared(1));
+        assertThat(host().home()).isEqualTo(Map.of(node(1), List.of(unshared(1))));
+    }
+
+    @Test
+    void anotherNodesRouterForTheHostCountsBesideTheCatchAllOfBoth() {
+        has(1, catchAll(1));
+        has(2, catchAll(1), unshared(1), unshared(50));
+
+        assertThat(host().homeOf(node(2))).containsExactly(unshared(50));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PathPrefix(`/metrics`), HTTPS", "HostRegexp(`.+`), HTTP", "Host(`*.example.net`), HTTPS"})
+    void anotherNodesCatchAllCountsIfThisNodesTakesOtherRequests(String rule, EntryPointScheme scheme) {
+        has(1, wide(rule, 1, scheme));
+        has(2, catchAll(1), unshared(1));
+
+        assertThat(host().homeOf(node(2))).containsExactly(unshared(1));
+    }
+
+    @Test
+    void droppingOneNodesRouteLeavesItsOtherRulesAndTheTwins() {
+        offers.put(node(2), at("10.8.0.2", SITE, API));
+        offers.put(node(3), at("10.8.0.3", SITE));
+
+        assertThat(host().without(node(2), SITE.rule()).routes())
+                .isEqualTo(Map.of(node(2), List.of(API), node(3), List.of(SITE)));
+        assertThat(host().without(node(3), SITE.rule()).routes()).containsOnlyKeys(node(2));
+    }
+}
