@@ -84,9 +84,8 @@ final class RenderedFileStatusReporter {
                 "the reload command of " + output.getFileName() + " fails, and Traefik needs none",
                 "",
                 output + ": is written, but " + failure,
-                "Traefik watches its files by itself: delete 'reload' from this template in watcher.yaml."
-                        + " If Traefik has"
-                        + " providers.file.watch: false, fix the command instead.",
+                "Delete 'reload' from this template in watcher.yaml, because Traefik reloads changed files by itself."
+                        + " If you have turned that off (providers.file.watch: false), repair the reload command.",
                 now,
                 Cause.About.CONFIGURATION,
                 List.of());

@@ -124,7 +124,7 @@ final class TraefikRouteFinder {
                 host,
                 Result.FAILED,
                 PrintableText.line(why, LONGEST),
-                "Traefik's log says which file or router it cannot use.");
+                "Correct the router or the file that Traefik's log names.");
     }
 
     private static boolean takes(Rule rule, String host, String path) {

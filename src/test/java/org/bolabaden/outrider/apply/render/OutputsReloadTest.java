@@ -147,7 +147,7 @@ class OutputsReloadTest {
         node.outcome = new Outcome.Failed("Job type reload is not applicable");
 
         assertThat(node.apply().state()).isEqualTo(State.LIVE);
-        assertThat(node.reason("reload_ignored")).contains("is not applicable", "delete 'reload'");
+        assertThat(node.reason("reload_ignored")).contains("is not applicable", "Delete 'reload'");
         assertThat(node.told()).containsExactly("output_written", "reload_ignored");
 
         node.model = TestModels.model(100, "redis", "mail");
