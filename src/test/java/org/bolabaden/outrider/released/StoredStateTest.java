@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshotFile;
-import org.bolabaden.outrider.fleet.gone.MissingServicesFile;
+import org.bolabaden.outrider.fleet.missing.MissingServicesFile;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.PeerReportsFile;
 import org.bolabaden.outrider.fleet.peers.Peers;

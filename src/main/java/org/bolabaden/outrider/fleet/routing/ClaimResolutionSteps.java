@@ -22,9 +22,9 @@ import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeRe
 import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoutes;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.fleet.election.ElectionOutcome;
-import org.bolabaden.outrider.fleet.gone.FleetMissingServiceNotices;
-import org.bolabaden.outrider.fleet.gone.MissingServiceOutageDetector;
-import org.bolabaden.outrider.fleet.gone.MissingServices;
+import org.bolabaden.outrider.fleet.missing.FleetMissingServiceNotices;
+import org.bolabaden.outrider.fleet.missing.MissingServiceOutageDetector;
+import org.bolabaden.outrider.fleet.missing.MissingServices;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.docker.ContainerNameAndImage;
 import org.bolabaden.outrider.fleet.docker.ContainersByLabelLookup;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
-import org.bolabaden.outrider.fleet.gone.RouteClaimOutcome;
+import org.bolabaden.outrider.fleet.missing.RouteClaimOutcome;
 
 /** Which containers stand behind one node's copies, by the service's name. It decides nothing, and is only shown. Pure. */
 public record ContainerNamesByService(Map<String, List<ContainerNameAndImage>> byService) {

@@ -28,7 +28,7 @@ import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
 import org.bolabaden.outrider.fleet.docker.faults.UnreachableAuthServerAdvice;
 import org.bolabaden.outrider.fleet.docker.services.HostNameLabelConflicts;
 import org.bolabaden.outrider.fleet.docker.services.PeerContainers;
-import org.bolabaden.outrider.fleet.gone.RouteClaimOutcome;
+import org.bolabaden.outrider.fleet.missing.RouteClaimOutcome;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
 import org.bolabaden.outrider.support.cause.Cause;

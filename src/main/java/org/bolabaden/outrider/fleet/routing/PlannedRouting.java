@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.ActiveStandbySniRelay;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReplicas;
-import org.bolabaden.outrider.fleet.gone.MissingServices;
+import org.bolabaden.outrider.fleet.missing.MissingServices;
 import org.bolabaden.outrider.fleet.routing.names.RequestedHostsAndPorts;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.traefik.PlannedRouterCaAndDrainFiles;

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeRenameOrReaddressTracker;
 import org.bolabaden.outrider.fleet.discovery.services.UndeclaredReplicaPoolNotices;
 import org.bolabaden.outrider.fleet.docker.RouterLabelSettings;
-import org.bolabaden.outrider.fleet.gone.MissingService;
+import org.bolabaden.outrider.fleet.missing.MissingService;
 import org.bolabaden.outrider.fleet.ownership.PortOrHostName;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;

@@ -10,7 +10,7 @@ import jakarta.ws.rs.core.Context;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.gone.MissingServices;
+import org.bolabaden.outrider.fleet.missing.MissingServices;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.stages.OperatorCommandExecutor;
 import org.bolabaden.outrider.report.stages.SidecarComponents;

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.docker.ContainerUpdateAnnouncement;
 import org.bolabaden.outrider.fleet.docker.LabelledHostsAndPorts;
-import org.bolabaden.outrider.fleet.gone.MissingServiceReason;
+import org.bolabaden.outrider.fleet.missing.MissingServiceReason;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;

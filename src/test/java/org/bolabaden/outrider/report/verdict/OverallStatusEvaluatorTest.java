@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.ContainerUpdateAnnouncement;
 import org.bolabaden.outrider.fleet.docker.ContainerUpdatePhase;
-import org.bolabaden.outrider.fleet.gone.MissingServices;
+import org.bolabaden.outrider.fleet.missing.MissingServices;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.names.RequestedHostOrPort;
 import org.bolabaden.outrider.fleet.routing.names.RequestedHostsAndPorts;

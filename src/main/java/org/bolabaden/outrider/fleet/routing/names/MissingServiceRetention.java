@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.gone.MissingService;
-import org.bolabaden.outrider.fleet.gone.MissingServices;
-import org.bolabaden.outrider.fleet.gone.StoredRouteClaimKey;
+import org.bolabaden.outrider.fleet.missing.MissingService;
+import org.bolabaden.outrider.fleet.missing.MissingServices;
+import org.bolabaden.outrider.fleet.missing.StoredRouteClaimKey;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 
 /** Keeps the names that are down in the {@link RequestedHostsAndPorts}, and takes those out that were removed or forgotten. Pure. */

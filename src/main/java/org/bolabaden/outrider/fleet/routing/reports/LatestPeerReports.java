@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.election.PeerElectionReports;
-import org.bolabaden.outrider.fleet.gone.MissingServicesReport;
+import org.bolabaden.outrider.fleet.missing.MissingServicesReport;
 
 /**
  * The last reports of the peers that were heard since this process began.

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.election.RouteHolderElectionReport;
-import org.bolabaden.outrider.fleet.gone.MissingServicesReport;
+import org.bolabaden.outrider.fleet.missing.MissingServicesReport;
 
 /**
  * What this node tells its peers about the names that it has.

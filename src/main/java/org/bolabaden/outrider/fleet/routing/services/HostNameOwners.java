@@ -19,7 +19,7 @@ import org.bolabaden.outrider.fleet.election.ApplicationCopyId;
 import org.bolabaden.outrider.fleet.election.ApplicationId;
 import org.bolabaden.outrider.fleet.election.ElectionOutcome;
 import org.bolabaden.outrider.fleet.election.HostClaimPrecedence;
-import org.bolabaden.outrider.fleet.gone.FleetMissingServiceNotices;
+import org.bolabaden.outrider.fleet.missing.FleetMissingServiceNotices;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;

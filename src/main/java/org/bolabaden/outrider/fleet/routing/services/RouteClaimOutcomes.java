@@ -18,8 +18,8 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthrough
 import org.bolabaden.outrider.fleet.election.ApplicationCopyId;
 import org.bolabaden.outrider.fleet.election.ApplicationId;
 import org.bolabaden.outrider.fleet.election.ElectionOutcome;
-import org.bolabaden.outrider.fleet.gone.MissingServiceOutageDetector;
-import org.bolabaden.outrider.fleet.gone.RouteClaimOutcome;
+import org.bolabaden.outrider.fleet.missing.MissingServiceOutageDetector;
+import org.bolabaden.outrider.fleet.missing.RouteClaimOutcome;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
 import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;

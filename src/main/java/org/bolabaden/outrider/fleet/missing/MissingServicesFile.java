@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.gone;
+package org.bolabaden.outrider.fleet.missing;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;

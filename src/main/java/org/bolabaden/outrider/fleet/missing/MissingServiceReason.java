@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.gone;
+package org.bolabaden.outrider.fleet.missing;
 
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.gone;
+package org.bolabaden.outrider.fleet.missing;
 
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.ownership.HostOrPortClaim;

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.gone;
+package org.bolabaden.outrider.fleet.missing;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quarkus.runtime.annotations.RegisterForReflection;

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.gone;
+package org.bolabaden.outrider.fleet.missing;
 
 import java.time.Instant;
 import org.bolabaden.outrider.config.registry.values.NodeName;
