@@ -99,15 +99,22 @@ public final class OutriderLabels {
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
-        // The label is reported without its value, which may be a password.
+        // The value may be a password, so it is reported only where the label asks for a name or a port in vain.
         unknown.forEach(
                 label -> home.add(
                         new LocalPublishedServices.NotReached(
                                 container.name(),
-                                label,
+                                isMeantToPublish(label)
+                                        ? label + "=" + container.labels().get(label)
+                                        : label,
                                 "Outrider does not understand this label, so no other node serves the container; expected outrider.tcp,"
                                         + " outrider.tcp.public, outrider.http, outrider.check with a path or off, outrider.enable with true or false, or outrider.copies with pool, one-at-a-time, single or this-node-only")));
         return unknown.isEmpty();
+    }
+
+    private static boolean isMeantToPublish(String label) {
+        return SpellingSuggester.of(label.substring(label.indexOf('.') + 1), List.of("tcp", "tcp.public", "http"))
+                .isPresent();
     }
 
     /** A misspelt prefix would end a service without a word. The label may be another program's, so the container stays shared. */

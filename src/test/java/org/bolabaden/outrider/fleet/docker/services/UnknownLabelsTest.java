@@ -57,6 +57,17 @@ class UnknownLabelsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"outrider.tccp, true", "outrider.htp, true", "outrider.tcp.pubic, true", "outrider.allow, false"})
+    void aMisspeltLabelThatWouldPublishIsAnOutage(String label, boolean outage) {
+        assertThat(shop(label, "80").home())
+                .singleElement()
+                .extracting(one -> one.fault(new NodeName("node1"), Optional.empty())
+                        .fault()
+                        .outage())
+                .isEqualTo(outage);
+    }
+
+    @ParameterizedTest
     @CsvSource({"outrrider.tcp, outrider.tcp", "Outirder.http, outrider.http"})
     void aMisspeltPrefixIsNamedAndTheOtherLabelsStillCount(String label, String meant) {
         LocalPublishedServices read = shop(label, "80");
