@@ -31,8 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 class LongMistakes {
     private static final Duration LIMIT = Duration.ofSeconds(15);
     private static final Duration PATIENCE = Duration.ofSeconds(45);
-    // Compose gives the labels below "deploy:" to no container. docs/troubleshooting.md names this mistake instead.
-    private static final String INVISIBLE = "under-deploy";
     private static final String SELECTION = "outrider.mistakes";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -68,7 +66,7 @@ class LongMistakes {
                 missed.addAll(misses);
             });
         }
-        assertThat(missed).isSubsetOf(INVISIBLE);
+        assertThat(missed).isEmpty();
     }
 
     private static Map<String, List<Mistake>> selected(List<String> words) {
