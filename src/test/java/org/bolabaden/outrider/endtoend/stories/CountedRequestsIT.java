@@ -175,6 +175,8 @@ class CountedRequestsIT {
         // Only Prometheus scrapes within the window. A scrape right after another gets the same, older counts.
         end = Instant.now().plus(RATE_INTERVAL).plusSeconds(2);
         List<Long> workers = haproxyWorkers();
+        // The window begins with a scrape before the reload.
+        eventually(() -> assertThat(prometheus.scrapes(RATE_INTERVAL, end)).hasSize(2));
         addToRegistry("tcp: {later: {port: 7001, backends: ['%s:9403']}}".formatted(other.name()));
         eventually(() -> assertThat(haproxyWorkers())
                 .zipSatisfy(workers, (now, old) -> assertThat(now).isPositive().isNotEqualTo(old)));
