@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.apply.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -123,13 +124,14 @@ class OutputsFaultsTest {
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
         Template template = node.template("a.cfg", OutputsFixture.SOURCE, List.of(script.toString(), "%s"), List.of());
 
-        assertThat(node.apply().state()).isEqualTo(State.REJECTED);
+        // A command that takes over a second to end is reported as still checking.
+        State end = await().pollInSameThread().until(() -> node.apply().state(), state -> state != State.CHECKING);
 
+        assertThat(end).isEqualTo(State.REJECTED);
         assertThat(template.output()).doesNotExist();
         assertThat(node.reason("output_rejected")).contains("did not end within 0.5 s and was killed");
         for (String pid : Files.readString(pids).strip().split(" ", -1)) {
-            org.awaitility.Awaitility.await()
-                    .until(() -> ProcessHandle.of(Long.parseLong(pid)).isEmpty());
+            await().until(() -> ProcessHandle.of(Long.parseLong(pid)).isEmpty());
         }
     }
 
