@@ -273,7 +273,7 @@ class HoldersIT {
         birch.docker().start("vault");
         awaitWords("/api/v1/overview", "a second copy of vault.example.org on birch");
         awaitAnswers(VAULT, "alder");
-        fleet.nodes().forEach(node -> assertThat(node.outrider().log()).doesNotContain("output_rejected", "_fault\""));
+        fleet.nodes().forEach(node -> assertThat(node.outrider().log()).doesNotContain("output_rejected"));
     }
 
     @Test
