@@ -349,7 +349,7 @@ class AlertsIT {
         Sidecar a = node("node-a").sidecar();
         Sidecar c = node("node-c").sidecar();
 
-        threeSettingsByHand(node("node-c").edge());
+        threeSettingsByHand(node("node-c"));
         web.kill();
         two.kill();
         endsSoon.certificate(10);
@@ -435,8 +435,27 @@ class AlertsIT {
         prometheus.awaitFired(alert, matchers, PATIENCE);
     }
 
-    /** Drains three servers on HAProxy's own socket, as an operator might. */
-    private void threeSettingsByHand(Edge edge) {
+    /** Prometheus must have the count from before. A change by hand that meets a change of the plan is no drift, and is made again. */
+    private void threeSettingsByHand(Node node) {
+        await().atMost(PATIENCE)
+                .until(() -> !prometheus
+                        .query("outrider_haproxy_drift_total{instance=\"node-c\"}")
+                        .isEmpty());
+        double before = drift(node.sidecar());
+        await().atMost(PATIENCE).until(() -> {
+            drainThreeServers(node.edge());
+            return drift(node.sidecar()) >= before + 3;
+        });
+    }
+
+    private static double drift(Sidecar sidecar) {
+        return Double.parseDouble(sidecar.get("/metrics")
+                .body()
+                .replaceFirst("(?s).*\\noutrider_haproxy_drift_total\\S* (\\S+).*", "$1"));
+    }
+
+    /** Drains them on HAProxy's own socket, as an operator might. */
+    private void drainThreeServers(Edge edge) {
         for (String server : List.of(
                 "pool/127.0.0.1:" + one.port(),
                 "pool/127.0.0.1:" + two.port(),
