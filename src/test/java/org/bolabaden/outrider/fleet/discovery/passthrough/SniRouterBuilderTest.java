@@ -232,6 +232,22 @@ class SniRouterBuilderTest {
     }
 
     @Test
+    void aRemovedNodeCannotPassConnectionsToAGuardedName() {
+        VisitedNode guarded = new VisitedNode(
+                traefik().tcp("store", "priority: 10, rule: 'HostSNI(`" + HOST + "`) && ClientIP(`10.0.0.0/8`)'"));
+        VisitedNode open = new VisitedNode(traefik().tcp("store", "priority: 10"));
+
+        assertThat(guarded.hasRemoved("10.8.0.7").outcome().routers().tcp())
+                .filteredOn(router -> router.priority() > 10)
+                .singleElement()
+                .satisfies(router -> {
+                    assertThat(router.rule()).isEqualTo("HostSNI(`store.example.org`) && (ClientIP(`10.8.0.7`))");
+                    assertThat(router.owner()).isEmpty();
+                });
+        assertThat(open.hasRemoved("10.8.0.7").router().priority()).isLessThan(10);
+    }
+
+    @Test
     void anOwnerShowsTheNameThatItShares() {
         assertThat(new VisitedNode(traefik().tcp("store", "")).shown())
                 .isEqualTo(new SniRouteStatus(

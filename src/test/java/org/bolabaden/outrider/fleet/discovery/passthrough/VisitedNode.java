@@ -21,6 +21,7 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.AdvertisedSniRoute.Kin
 import org.bolabaden.outrider.fleet.discovery.passthrough.AdvertisedSniRoute.Standing;
 import org.bolabaden.outrider.fleet.election.ElectionOutcome;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
+import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -42,6 +43,8 @@ final class VisitedNode {
     private final Set<NodeName> notGranting = new HashSet<>();
     private final Set<PassthroughPortProber.Port> unproven = new HashSet<>();
     private final Set<PassthroughPortProber.Port> silent = new HashSet<>();
+    private final Set<DrainTarget> drained = new HashSet<>();
+    private final Set<String> removed = new HashSet<>();
     private SniForwardingLeases earlier = SniForwardingLeases.NONE;
     private ActiveStandbySniRelayPlanner relays = ActiveStandbySniRelayPlanner.NONE;
     private Set<Endpoint> listening = Set.of();
@@ -125,6 +128,16 @@ final class VisitedNode {
         return this;
     }
 
+    VisitedNode drains(NodeName node) {
+        drained.add(new DrainTarget.OfNode(node));
+        return this;
+    }
+
+    VisitedNode hasRemoved(String address) {
+        removed.add(address);
+        return this;
+    }
+
     /** Starts with a lease on the store that this node has granted, and whose end it has not heard of. */
     VisitedNode hasGranted(NodeName node, int depth) {
         earlier = new SniForwardingLeases(
@@ -179,7 +192,8 @@ final class VisitedNode {
                                 peers,
                                 refused,
                                 List.of("10.8.0.1", "10.8.0.9"),
-                                new UnavailablePassthroughReplicas(Set.of(), Set.of(), silent, Map.of(), holdings))
+                                new UnavailablePassthroughReplicas(drained, Set.of(), silent, Map.of(), holdings))
+                        .closedTo(removed)
                         .with(relays));
     }
 
