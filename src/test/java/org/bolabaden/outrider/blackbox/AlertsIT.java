@@ -449,7 +449,7 @@ class AlertsIT {
     }
 
     private static double drift(Sidecar sidecar) {
-        return Double.parseDouble(sidecar.get("/metrics")
+        return Double.parseDouble(sidecar.get("/metrics", "text/plain")
                 .body()
                 .replaceFirst("(?s).*\\noutrider_haproxy_drift_total\\S* (\\S+).*", "$1"));
     }
