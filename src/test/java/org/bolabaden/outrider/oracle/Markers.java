@@ -3,67 +3,89 @@ package org.bolabaden.outrider.oracle;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.endtoend.rig.Answer;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
 
 /**
- * A set-up with one open container on each node. It is deployed together with a batch of set-ups, so a node that serves another
- * node's marker has heard of all that node's containers. A marker works only once Traefik has both its labels and its file.
+ * A set-up with two open containers on each node, one by labels and one in Traefik's file. It is deployed together with a batch of set-ups,
+ * so a node that serves both of another node's markers has heard of all that node's routers.
  */
 record Markers(SetUp setUp) {
     private static final String CONTAINER = """
             nodes: [%d]
             routers:
-              %s: {rule: 'Host(`%s`)', entryPoints: [websecure], tls: {}, priority: 500, service: %2$s, middlewares: [%s@file]}
+              %s: {rule: 'Host(`%s`)', entryPoints: [websecure], tls: {}, priority: 500, service: %s, middlewares: [%s@file]}
             services: {%2$s: {loadBalancer: {servers: [{url: 'container://%2$s'}]}}}
             """;
+
+    private record Marker(String router, String host) {
+        /** Every login and list of an entry point lets this one in. */
+        Visit visit() {
+            return Visit.of("https://" + host + "/").loggedIn();
+        }
+    }
 
     static Markers of(String id) {
         ObjectNode containers = Yaml.object();
         containers.set(id + "-file", Yaml.read("middlewares: {%s: {headers: {frameDeny: true}}}", id));
-        List<Probe> probes = new ArrayList<>();
         for (int node = 1; node <= 3; node++) {
-            String host = id + (char) ('a' + node - 1) + ".example.org";
-            containers.set(id + "-c" + node, Yaml.read(CONTAINER, node, router(id, node), host, id));
-            // Every login and list of an entry point lets this one in.
-            probes.add(new Probe(Source.CDN, Visit.of("https://" + host + "/").loggedIn()));
+            Marker labelled = labelled(id, node);
+            containers.set(
+                    labelled.router(),
+                    Yaml.read(CONTAINER, node, labelled.router(), labelled.host(), labelled.router(), id));
+            // No label can define a weighted service, so this container goes into the file.
+            Marker inFile = inFile(id, node);
+            String weighted = inFile.router() + "-weighted";
+            ObjectNode container =
+                    (ObjectNode) Yaml.read(CONTAINER, node, inFile.router(), inFile.host(), weighted, id);
+            container
+                    .withObjectProperty("services")
+                    .set(weighted, Yaml.read("weighted: {services: [{name: %s, weight: 1}]}", inFile.router()));
+            containers.set(inFile.router(), container);
         }
-        return new Markers(new SetUp(id, containers, probes));
+        return new Markers(new SetUp(id, containers, List.of()));
     }
 
     boolean isServedBy(FleetNode host, int owner, Visitor cdn) {
-        return cdn.ask(host, visit(owner)).container().equals(router(setUp.id(), owner));
+        return ofNode(owner)
+                .allMatch(marker -> cdn.ask(host, marker.visit()).container().equals(marker.router()));
     }
 
     /** A node reports its PROXY hop a moment before its Traefik has loaded the routers for it. */
     boolean isServedByProxyHop(FleetNode node, int owner, Visitor cdn) {
-        Answer answer = cdn.ask(node, visit(owner));
-        return answer.container().equals(router(setUp.id(), owner))
-                && !answer.seen("x-forwarded-for").endsWith(node.privateAddress());
+        return ofNode(owner).allMatch(marker -> {
+            Answer answer = cdn.ask(node, marker.visit());
+            return answer.container().equals(marker.router())
+                    && !answer.seen("x-forwarded-for").endsWith(node.privateAddress());
+        });
     }
 
     /** A node reports a refusal before it has written the router for it, and before its Traefik has loaded that. */
     boolean isRefusedBy(FleetNode node, int owner, Visitor cdn) {
-        String host = visit(owner).host();
-        try {
-            return Discovered.at(node).refuses(host)
-                    && Files.readString(node.outrider().rendered()).contains(":closed:" + host)
-                    && cdn.ask(node, visit(owner)).status() == 418;
-        } catch (IOException notWrittenYet) {
-            return false;
-        }
+        return ofNode(owner).allMatch(marker -> {
+            try {
+                return Discovered.at(node).refuses(marker.host())
+                        && Files.readString(node.outrider().rendered()).contains(":closed:" + marker.host())
+                        && cdn.ask(node, marker.visit()).status() == 418;
+            } catch (IOException notWrittenYet) {
+                return false;
+            }
+        });
     }
 
-    private Visit visit(int owner) {
-        return setUp.probes().get(owner - 1).visit();
+    private Stream<Marker> ofNode(int node) {
+        return Stream.of(labelled(setUp.id(), node), inFile(setUp.id(), node));
     }
 
-    private static String router(String id, int node) {
-        return id + "-r" + node + "1";
+    private static Marker labelled(String id, int node) {
+        return new Marker(id + "-r" + node + "1", id + "abc".charAt(node - 1) + ".example.org");
+    }
+
+    private static Marker inFile(String id, int node) {
+        return new Marker(id + "-r" + node + "2", id + "def".charAt(node - 1) + ".example.org");
     }
 }
