@@ -38,15 +38,32 @@ import org.bolabaden.outrider.support.names.HostNameOrWildcard;
  * stopped, passed through or written in services.yaml. They then fare as they would if the pattern were not shared.
  *
  * @param files the registry of services.yaml, with the services of Outrider's own labels
+ * @param wide each node's routers that take hosts without naming them
  */
 record HostPatternExclusions(
         NodeName self,
         Map<NodeName, NodeRouteAdvertisement> offers,
         Registry files,
-        List<RejectedHostNameClaim> refused) {
+        List<RejectedHostNameClaim> refused,
+        Map<NodeName, List<WildcardRouterPatterns>> wide) {
 
     // Traefik compiles each matcher anew at every change, so names share one.
     private static final int NAMES_IN_A_MATCHER = 50;
+
+    HostPatternExclusions(
+            NodeName self,
+            Map<NodeName, NodeRouteAdvertisement> offers,
+            Registry files,
+            List<RejectedHostNameClaim> refused) {
+        this(
+                self,
+                offers,
+                files,
+                refused,
+                offers.entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, node -> WildcardRouterPatterns.of(node.getValue()))));
+    }
 
     /** The router of a pattern at one entry point. */
     record Ranked(HostNameOrWildcard pattern, String rule, EntryPointScheme scheme, int priority) {}
@@ -137,13 +154,7 @@ record HostPatternExclusions(
                                         !isServed(HostPatterns.matcher(host).text()))
                                 .map(HostPatterns::matcher),
                         router.scheme() == EntryPointScheme.HTTPS ? withoutOurTls(said) : Stream.<Rule>empty(),
-                        said.wide().stream()
-                                .filter(wide -> wide.scheme() == router.scheme())
-                                .flatMap(
-                                        wide -> wide
-                                                .rule()
-                                                .filter(rule -> staysAtHome(node, rule, wide.priority(), router))
-                                                .stream()))
+                        stayingAtHome(node, router))
                 .flatMap(Function.identity());
     }
 
@@ -201,8 +212,8 @@ record HostPatternExclusions(
     private static boolean isLowerCatchAll(NodeRouteAdvertisement said, HomeRouter home, Ranked router) {
         return home.priority() < router.priority()
                 && said.wide().stream()
-                        .filter(wide -> wide.at(home.host()).equals(Optional.of(home)))
-                        .flatMap(wide -> wide.rule().stream())
+                        .filter(one -> one.at(home.host()).equals(Optional.of(home)))
+                        .flatMap(one -> one.rule().stream())
                         .anyMatch(rule -> HostPatterns.in(rule).isEmpty()
                                 && rule.mayTake(router.pattern().sample()));
     }
@@ -224,34 +235,30 @@ record HostPatternExclusions(
     }
 
     /**
-     * Returns true for a router that takes a part of the pattern's names without naming them, and is not shared. A catch-all is no such
-     * router: each node's ranks by its priority there, as it does beside a named host.
+     * Returns the rules of the routers that take a part of the pattern's names without naming them, and are not shared. A catch-all is no
+     * such router: each node's ranks by its priority there, as it does beside a named host.
      */
-    private boolean staysAtHome(NodeName node, Rule rule, int priority, Ranked router) {
+    private Stream<Rule> stayingAtHome(NodeName node, Ranked router) {
+        Optional<String> usualName = HostPatterns.example(Rule.asWritten(router.rule()), router.pattern());
+        return Objects.requireNonNull(wide.get(node)).stream()
+                .filter(other -> other.scheme() == router.scheme() && staysAtHome(node, other, router, usualName))
+                .map(WildcardRouterPatterns::rule);
+    }
+
+    private boolean staysAtHome(
+            NodeName node, WildcardRouterPatterns other, Ranked router, Optional<String> usualName) {
         HostNameOrWildcard pattern = router.pattern();
-        List<HostNameOrWildcard> own = HostPatterns.in(rule);
-        List<HostNameOrWildcard> unshared =
-                own.stream().filter(one -> !isOffered(node, rule, one)).toList();
-        if (unshared.contains(pattern)) {
-            boolean sameRule = isUnder(rule, pattern, router.rule());
+        int priority = other.priority();
+        if (other.unshared().contains(pattern)) {
+            boolean sameRule = WildcardRouterPatterns.isUnder(other.rule(), pattern, router.rule());
             return priority > router.priority() || (sameRule ? node.equals(self) : priority == router.priority());
         }
-        if (unshared.stream().anyMatch(one -> pattern.covers(one.text()))) {
+        if (other.unshared().stream().anyMatch(one -> pattern.covers(one.text()))) {
             return true;
         }
-        boolean takesUsualNames = HostPatterns.example(Rule.asWritten(router.rule()), pattern)
-                .filter(rule::mayTake)
-                .isPresent();
-        return own.size() == unshared.size() && !takesUsualNames && priority >= router.priority();
-    }
-
-    private boolean isOffered(NodeName node, Rule rule, HostNameOrWildcard pattern) {
-        return Objects.requireNonNull(offers.get(node)).routes().stream()
-                .anyMatch(route -> route.host().equals(pattern) && isUnder(rule, pattern, route.rule()));
-    }
-
-    private static boolean isUnder(Rule rule, HostNameOrWildcard pattern, String restricted) {
-        return HostPatterns.restricted(rule, pattern).map(Rule::text).equals(Optional.of(restricted));
+        return !other.sharesAny()
+                && priority >= router.priority()
+                && usualName.filter(other.rule()::mayTake).isEmpty();
     }
 
     private Stream<Rule> written(HostNameOrWildcard pattern) {
