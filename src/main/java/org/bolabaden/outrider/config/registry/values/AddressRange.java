@@ -47,6 +47,13 @@ public record AddressRange(InetAddress first, int bits) {
                 .anyMatch(range -> range.bits <= bits && range.has(first));
     }
 
+    /** Returns whether this range shares an address with one of the ranges, given as text. */
+    public boolean overlaps(List<String> ranges) {
+        return ranges.stream()
+                .flatMap(range -> parse(range).stream())
+                .anyMatch(range -> range.has(first) || has(range.first));
+    }
+
     /** Returns whether this range contains the address. */
     boolean has(InetAddress address) {
         byte[] one = first.getAddress();

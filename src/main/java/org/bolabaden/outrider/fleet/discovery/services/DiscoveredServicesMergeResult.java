@@ -82,17 +82,14 @@ public record DiscoveredServicesMergeResult(
                 new ArrayList<>(refused.unserved().toList());
         for (FleetWideRoute shared : all.routes()) {
             List<ForwardingRouterSettings> variants = new ArrayList<>();
+            FleetRoutersForHostName host =
+                    Objects.requireNonNull(hosts.get(shared.route().host()));
             tcp.unserved(hops.self(), shared).forEach(yielded::add);
             for (EntryPointScheme scheme : EntryPointScheme.values()) {
                 if (tcp.take(shared.route().host(), scheme)) {
                     continue;
                 }
-                RouteForwardingPlanner choice = new RouteForwardingPlanner(
-                        hops,
-                        shared,
-                        scheme,
-                        Objects.requireNonNull(hosts.get(shared.route().host())),
-                        patterns);
+                RouteForwardingPlanner choice = new RouteForwardingPlanner(hops, shared, scheme, host, patterns);
                 choice.variant()
                         .ifPresentOrElse(variants::add, () -> choice.unserved().ifPresent(unserved::add));
             }
@@ -100,7 +97,7 @@ public record DiscoveredServicesMergeResult(
                 routes.add(shared);
                 discovered.put(
                         shared.name(),
-                        new FleetWideRouteServiceBuilder(settings, files.discovery(), hops, known.containers())
+                        new FleetWideRouteServiceBuilder(settings, files.discovery(), hops, known.containers(), host)
                                 .of(shared, variants));
             }
         }

@@ -12,6 +12,8 @@ import org.bolabaden.outrider.config.registry.DiscoveredServiceBackendFactory;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
+import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
@@ -34,12 +36,14 @@ import org.bolabaden.outrider.support.names.HostName;
  *
  * @param rules the rules of services.yaml for discovered hosts
  * @param containers this node's containers, by the keys of their routes
+ * @param host all nodes' routers for the route's host
  */
 record FleetWideRouteServiceBuilder(
         NodeSettings settings,
         DiscoveryRules rules,
         HopProtocolSelector hops,
-        Map<String, RouteUpstreamContainer> containers) {
+        Map<String, RouteUpstreamContainer> containers,
+        FleetRoutersForHostName host) {
 
     Service of(FleetWideRoute shared, List<ForwardingRouterSettings> variants) {
         DiscoveredHostnameSettings wanted = rules.of(shared.route().host().text());
@@ -77,19 +81,22 @@ record FleetWideRouteServiceBuilder(
         NodeRouteAdvertisement nodeOffers = Objects.requireNonNull(hops.offers().get(node));
         String asked = askedName(own, wanted);
         boolean here = node.equals(hops.self());
+        HealthCheckInterception interception = new HealthCheckInterception(hops, host, node, own, asked);
         Backend through = DiscoveredServiceBackendFactory.of(
                 new DiscoveredServiceBackendFactory.Asked(
                         name,
                         asked,
                         own.path()
                                 .filter(path -> own.whole()
-                                        || !Rule.asWritten(own.rule()).isExactPath(asked, path)),
+                                        || !Rule.asWritten(own.rule()).isExactPath(asked, path))
+                                .filter(path -> !interception.isPossibleAt(path)),
                         own.variant(own.mainScheme()).orElseThrow().needs().terms(),
                         own.login(),
                         own.host().isPattern() && asked.equals(own.askedName()),
                         wanted.check()
                                 .filter(check -> own.path().isPresent()
-                                        && takes(own, check.request().path())),
+                                        && takes(own, check.request().path()))
+                                .filter(check -> !interception.isPossibleAt(requestedPath(own, check))),
                         hops.detour(node).isPresent(),
                         hops.ownMark()),
                 node,
@@ -112,6 +119,13 @@ record FleetWideRouteServiceBuilder(
                         && HostName.isValid(name)
                         && Rule.asWritten(route.rule()).mayTake(name))
                 .orElseGet(route::askedName);
+    }
+
+    /** A check that accepts any status only sets the schedule. */
+    private static String requestedPath(AdvertisedRoute route, HealthCheckDefinition.Http check) {
+        return check.expect().status().equals(HttpStatusRanges.ANY_ANSWER)
+                ? route.path().orElseThrow()
+                : check.request().path();
     }
 
     private static boolean takes(AdvertisedRoute route, String path) {

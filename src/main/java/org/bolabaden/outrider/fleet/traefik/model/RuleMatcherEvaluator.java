@@ -29,9 +29,13 @@ final class RuleMatcherEvaluator {
     }
 
     static Optional<CachedRuleRegex> compile(String name, String argument) {
+        return OF_HOST_PATTERNS.contains(name) || name.equals("pathregexp") ? compile(argument) : Optional.empty();
+    }
+
+    static Optional<CachedRuleRegex> compile(String pattern) {
         try {
-            return (OF_HOST_PATTERNS.contains(name) || name.equals("pathregexp")) && isSafeToCompile(argument)
-                    ? Optional.of(new CachedRuleRegex(Pattern.compile(argument)))
+            return isSafeToCompile(pattern)
+                    ? Optional.of(new CachedRuleRegex(Pattern.compile(pattern)))
                     : Optional.empty();
         } catch (PatternSyntaxException invalid) {
             return Optional.empty();

@@ -1,0 +1,110 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.advertised.AdvertisedRoute;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement;
+import org.bolabaden.outrider.fleet.discovery.advertised.NodeRouteAdvertisement.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
+import org.bolabaden.outrider.fleet.traefik.model.HealthCheckRuleMatcher;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+
+/**
+ * Finds out whether another router of the user's may get the health check of a route, while the route's clients still reach its container.
+ * The check would then judge another container, or meet Outrider's router for another node and take the container for absent. Pure.
+ *
+ * <p>All nodes must come to the same answer, because only an owner that sends no request tells the others of a closed port. So the
+ * answer does not depend on the node that asks.
+ *
+ * @param route the route as the owner offers it
+ * @param askedName the host name in the check's request
+ */
+record HealthCheckInterception(
+        HopProtocolSelector hops,
+        FleetRoutersForHostName host,
+        NodeName owner,
+        AdvertisedRoute route,
+        String askedName) {
+
+    // A Traefik sees its own node's checks come from one of these, unless they come from the node's address.
+    private static final List<String> LOOPBACK_AND_DOCKER = List.of("127.0.0.1", "::1", "172.16.0.0/12");
+
+    /** A router that leaves the route no request does not count: the check then fares as all clients do. */
+    boolean isPossibleAt(String path) {
+        HealthCheckRuleMatcher check = new HealthCheckRuleMatcher(askedName, path, this::mayHaveNode);
+        return Stream.concat(namingRules(), wildcardRules(check))
+                .filter(rule -> !rule.isEmpty() && !rule.equals(route.rule()))
+                .map(Rule::asWritten)
+                .anyMatch(rival -> check.answer(rival) != Rule.Answer.NO && leavesRequests(rival));
+    }
+
+    /** Returns the rules of all nodes' routers for the host that may outrank the route, and lead elsewhere. */
+    private Stream<String> namingRules() {
+        Set<String> harmless = host.routesOf(owner).stream()
+                .filter(this::leadsToTheSameContainer)
+                .map(AdvertisedRoute::rule)
+                .collect(Collectors.toSet());
+        Stream<String> shared = host.allRoutes()
+                .filter(other -> other.gone().isEmpty() && !harmless.contains(other.rule()))
+                .filter(other -> other.variant(scheme())
+                        .filter(variant -> mayOutrank(variant.priority()))
+                        .isPresent())
+                .map(AdvertisedRoute::rule);
+        Stream<String> localOnly = host.allHome()
+                .filter(router -> router.schemes().contains(scheme()) && mayOutrank(router.priority()))
+                .map(HomeRouter::rule);
+        return Stream.concat(shared, localOnly);
+    }
+
+    /** A router that depends on the client's address refuses the check of another route. */
+    private boolean leadsToTheSameContainer(AdvertisedRoute other) {
+        return other.gone().isEmpty()
+                && other.service().equals(route.service())
+                && other.variant(scheme())
+                        .filter(variant -> !variant.needs().terms().matter())
+                        .isPresent();
+    }
+
+    /** Returns the same of the routers that do not name the host: the owner's, and those of a node that shares a pattern for it. */
+    private Stream<String> wildcardRules(HealthCheckRuleMatcher check) {
+        return hops.offers().entrySet().stream()
+                .flatMap(node -> node.getValue().wide().stream()
+                        .filter(router -> router.scheme() == scheme() && mayOutrank(router.priority()))
+                        .filter(router -> router.rule()
+                                .filter(rule -> check.answer(rule) != Rule.Answer.NO)
+                                .isPresent())
+                        .filter(_ -> node.getKey().equals(owner) || sharesPattern(node.getValue())))
+                .flatMap(router -> router.at(route.host()).stream())
+                .map(HomeRouter::rule);
+    }
+
+    private boolean sharesPattern(NodeRouteAdvertisement node) {
+        return node.routes().stream()
+                .anyMatch(other -> other.host().isPattern() && other.host().covers(askedName));
+    }
+
+    private boolean leavesRequests(Rule rival) {
+        return new Rule.All(List.of(Rule.asWritten(route.rule()), new Rule.Not(rival)))
+                .examplePath(askedName)
+                .isPresent();
+    }
+
+    private boolean mayHaveNode(String range) {
+        List<String> senders = Stream.concat(LOOPBACK_AND_DOCKER.stream(), hops.nodes().ofAll().stream())
+                .toList();
+        return AddressRange.parse(range).map(parsed -> parsed.overlaps(senders)).orElse(true);
+    }
+
+    private boolean mayOutrank(int priority) {
+        return priority >= route.variant(scheme()).orElseThrow().priority();
+    }
+
+    private EntryPointScheme scheme() {
+        return route.mainScheme();
+    }
+}
