@@ -1,6 +1,11 @@
 # Sourced by ./verify: the parts of --long.
 # shellcheck shell=bash disable=SC2154 # the options come from ./verify, and story_options from steps.sh
 
+. "${BASH_SOURCE[0]%/*}/long-progress.sh"
+
+# What becomes of the steps that have passed: "resume" skips them, "again" runs them, and "left" runs nothing.
+progress=resume
+
 LONG_PARTS=(simulate fuzz import mutation versions reproducible acceptance chaos oracle stories damage docker)
 
 # Prints the classes of a part, with commas. They are found by name and package, so a new long test needs no entry.
@@ -16,12 +21,52 @@ classes_of() { # PART
         sed 's/\.java$//' | sort | paste -sd,
 }
 
-# Installs and builds once what all those parts need.
-prepare_long() { # PART...
+# Prints the steps of a part, one in a line. A part that takes hours has a step for each class.
+steps_of() { # PART
+    case $1 in
+        # These three classes take all pages and releases only here.
+        stories) echo "$(classes_of stories),HowToPagesIT,UpgradeIT,ReleasedPeersIT" ;;
+        damage) classes_of damage ;;
+        docker) echo "$(classes_of docker),source" ;;
+        *) echo "$1" ;;
+    esac | tr , '\n'
+}
+
+verify_long() {
+    local part step steps passed left
+    if [ ${#parts[@]} = 0 ]; then parts=("${LONG_PARTS[@]}"); fi
+    for part in "${parts[@]}"; do check_part "$part"; done
+    mapfile -t steps < <(for part in "${parts[@]}"; do steps_of "$part"; done | awk '!seen[$0]++')
+    open_progress
+    if [ "$progress" = again ]; then for step in "${steps[@]}"; do forget_step "$step"; done; fi
+    mapfile -t passed < <(passed_steps "${steps[@]}")
+    mapfile -t left < <(steps_left "${steps[@]}")
+    if [ ${#passed[@]} -gt 0 ]; then say "skips what has passed on these sources, unless you add --again: ${passed[*]}"; fi
+    if [ "$progress" = left ] || [ ${#left[@]} = 0 ]; then
+        echo "verify: $(what_is_left "${steps[@]}")"
+        exit 0
+    fi
+    trap 'say "stopped, and the same command goes on from here; $(what_is_left "${steps[@]}")"; exit 130' INT TERM
+    prepare_long "${left[@]%%=*}"
+    for step in "${left[@]}"; do
+        say "$(what_is_left "${steps[@]}")"
+        run_and_remember "$step"
+    done
+    trap - INT TERM
+    summary+=("$(what_is_left "${steps[@]}")")
+}
+
+check_part() { # PART[=COUNT]
+    [[ $1 != *=* || $1 =~ ^(chaos|oracle|import|fuzz|simulate)=[1-9][0-9]*$ ]] ||
+        refuse "$1: expected ${1%%=*} alone, or a number above 0 where ./verify --help shows one"
+    [[ " ${LONG_PARTS[*]} source " == *" ${1%%=*} "* || -n $(classes_of "$1") ]] ||
+        refuse "--long: '$1' is no long test's class, and none of: ${LONG_PARTS[*]}"
+}
+
+# Installs and builds once what all those steps need.
+prepare_long() { # STEP...
     local part needs=classes
     for part; do
-        [[ " ${LONG_PARTS[*]} " == *" $part "* || -n $(classes_of "$part") ]] ||
-            refuse "--long: '$part' is no long test's class, and none of: ${LONG_PARTS[*]}"
         case $part in
             simulate | fuzz | import | mutation | reproducible) ;;
             versions) needs=${needs/classes/package} ;;
@@ -42,7 +87,7 @@ prepare_long() { # PART...
     stop_if_failed
 }
 
-run_long() { # PART
+run_long() { # STEP
     case $1 in
         simulate) generated simulation -Dtest='SimulationTest#millionsOfStepsBreakNoRule' -Doutrider.simulation.steps="${count:-10000000}" ;;
         fuzz) generated fuzz -Dtest=HostileInputTest,FailureDetectorTest -Doutrider.fuzz="${count:-50000}" -Doutrider.fuzz.seed="${FUZZ_SEED:-1}" ;;
@@ -62,13 +107,8 @@ run_long() { # PART
             ;;
         chaos) stage chaos black_box "${story_options[@]}" -Dit.test=Chaos -Doutrider.chaos.minutes="${count:-10}" ;;
         oracle) long_oracle ;;
-        # These three classes take all pages and releases only here.
-        stories) stage stories long_classes "$(classes_of stories),HowToPagesIT,UpgradeIT,ReleasedPeersIT" ;;
-        docker)
-            stage docker long_classes "$(classes_of docker)"
-            if [ "$jvm" = yes ]; then stage source .ci/image-from-source --jvm; else stage source .ci/image-from-source; fi
-            ;;
-        *) stage "$1" long_classes "$(classes_of "$1")" ;;
+        source) if [ "$jvm" = yes ]; then stage source .ci/image-from-source --jvm; else stage source .ci/image-from-source; fi ;;
+        *) stage "$1" long_classes "$1" ;;
     esac
 }
 
@@ -78,9 +118,9 @@ generated() { # STAGE OPTION...
 }
 
 # These tests start whole applications and Docker hosts, so they keep the machine's PATH.
-long_classes() { # CLASSES
+long_classes() { # CLASS
     .ci/released || return
-    if [[ $1 == *LongOrdinaryLife* ]]; then
+    if [ "$1" = LongOrdinaryLife ]; then
         .ci/packages docker-registry fossil prometheus-pushgateway radicale webhook python3-httpbin:/usr/lib/python3/dist-packages/httpbin/core.py || return
     fi
     ./mvnw failsafe:integration-test failsafe:verify "${story_options[@]}" -Dit.test="$1" \
