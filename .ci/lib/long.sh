@@ -1,7 +1,7 @@
 # Sourced by ./verify: the parts of --long.
 # shellcheck shell=bash disable=SC2154 # the options come from ./verify, and story_options from steps.sh
 
-. "${BASH_SOURCE[0]%/*}/long-progress.sh"
+. .ci/lib/long-progress.sh
 
 # What becomes of the steps that have passed: "resume" skips them, "again" runs them, and "left" runs nothing.
 progress=resume
