@@ -10,11 +10,13 @@ import org.bolabaden.outrider.endtoend.rig.Daemon;
 import org.bolabaden.outrider.endtoend.rig.InstalledNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** TLS between the nodes: a backend that shows a certificate of an authority of one's own. */
 @ExtendWith(SharedCluster.class)
+@Tag("long")
 class Certificates {
     private static final String VAULT = "vault.bolabaden.org";
     private static final String AUTHORITY = InstalledNode.ETC + "/secrets/registry/vault-ca.pem";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -60,6 +61,7 @@ class FailureStories {
     }
 
     @Test
+    @Tag("long")
     void dozzleMovesFromNode3ToNode1() throws Exception {
         new Scenario(stage, "a service moves from node3 to node1, drained before it is stopped")
                 .happens(() -> {
@@ -111,6 +113,7 @@ class FailureStories {
     }
 
     @Test
+    @Tag("long")
     void aPartitionInOneDirection() throws Exception {
         Node one = stage.node(1);
         Node three = stage.node(3);
@@ -125,6 +128,7 @@ class FailureStories {
     }
 
     @Test
+    @Tag("long")
     void aSlowNode() throws Exception {
         Node node = stage.node(2);
 
@@ -162,6 +166,7 @@ class FailureStories {
     }
 
     @Test
+    @Tag("long")
     void theDisksOfANodeAreFull() throws Exception {
         Node node = stage.node(1);
 
@@ -180,6 +185,7 @@ class FailureStories {
     }
 
     @Test
+    @Tag("long")
     void theClockOfANodeJumps() throws Exception {
         Node node = stage.node(2);
         String backend = stage.node(1).backendAt(Node.SITE);

@@ -17,6 +17,7 @@ import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.process.RunningServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What befalls the services outside within a year. Each is told once, with its remedy, and is right again without a restart. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
 class AYearOutsideIT {
     private static final String NAME = "www.example.org";
     private static final String RECORD = "names: [" + NAME + "], address: 203.0.113.1, interval: 1s";

@@ -25,6 +25,7 @@ import org.bolabaden.outrider.deployment.Promtool;
 import org.bolabaden.outrider.health.sentinel.RedisFleet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>Those of {@link #NOT_BROKEN_HERE} have the unit tests of the rules alone. It takes a minute, since the proof that
  * something is over is that time passes.
  */
+@Tag("long")
 class AlertsIT {
     /**
      * These take networks, visitors or an edge of their own. IsolationIT, PeerStoreIT, VisitorsResultsIT and EdgeCertificateIT look at their

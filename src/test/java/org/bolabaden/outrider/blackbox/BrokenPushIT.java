@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.distribution.GitRepository;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every kind of broken push changes nothing and is told; the good one after it goes live. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 class BrokenPushIT {
     // Git needs many seconds of a busy machine for the push of 65 MiB.
     private static final Duration PATIENCE = Sidecar.PATIENCE;

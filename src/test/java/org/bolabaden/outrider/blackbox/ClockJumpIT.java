@@ -19,6 +19,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The wall clock of the sidecar jumps by hours and days, both ways: the clock by which its timers go does not. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
 class ClockJumpIT {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 

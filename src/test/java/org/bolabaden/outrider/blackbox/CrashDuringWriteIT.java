@@ -21,6 +21,7 @@ import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * at so many of the kinds.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
 class CrashDuringWriteIT {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final String CRASHES = System.getProperty("outrider.crashes", "kinds");

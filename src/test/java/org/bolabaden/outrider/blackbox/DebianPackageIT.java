@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.support.process.Programs;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -84,6 +85,7 @@ class DebianPackageIT {
     }
 
     @Test
+    @Tag("long")
     void itInstallsRunsKeepsWhatWasEditedAndLeavesNothingWhenPurged() throws IOException {
         root = deb.resolveSibling("debian-" + ProcessHandle.current().pid());
         Debian.succeed(120, "cp", "-a", Debian.root().toString(), root.toString());

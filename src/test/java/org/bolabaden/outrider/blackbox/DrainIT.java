@@ -24,12 +24,10 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Taking something out by hand and giving it back, with users on it: docs/deploy.md. */
-@Tag(Artefact.BOTH)
 class DrainIT {
     private static final String NODE = "127.0.0.11";
     private static final String TOKEN = "s3cret";

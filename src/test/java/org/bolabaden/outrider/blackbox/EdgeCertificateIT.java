@@ -10,6 +10,7 @@ import org.bolabaden.outrider.apply.certificates.TestAuthority;
 import org.bolabaden.outrider.apply.dns.update.CloudflareStandIn;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A node is in public DNS only while it has a certificate that visitors accept. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
 class EdgeCertificateIT {
     private static final String NAME = "www.example.org";
     private static final String OWN = "203.0.113.1 outrider node=node1";

@@ -8,10 +8,12 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** More backends are silent than Outrider may have open files, and their checks wait for a minute. */
+@Tag("long")
 class FewDescriptorsIT {
     private static final int LIMIT = 700;
 

@@ -16,11 +16,13 @@ import java.util.function.Consumer;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The disk of the state and of the proxy's file takes nothing: traffic follows all the same, and the disk catches up. */
+@Tag("long")
 class FullDiskIT {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 

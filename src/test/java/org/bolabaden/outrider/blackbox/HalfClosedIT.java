@@ -17,10 +17,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Those who shut one side of a connection and keep the other, or never read: backends, peers, sentinels, clients of the API. */
+@Tag("long")
 class HalfClosedIT {
     private static final int CLIENTS = 100;
 

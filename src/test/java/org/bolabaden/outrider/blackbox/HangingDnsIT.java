@@ -15,10 +15,12 @@ import java.time.Instant;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The name server takes every question and answers none: what needs no name server notices nothing. Takes root. */
+@Tag("long")
 class HangingDnsIT {
     private static final String NAME_SERVER = "127.0.77.53";
     private static final int HANGING = 12;

@@ -20,10 +20,12 @@ import org.bolabaden.outrider.support.names.SilentAddress;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.bolabaden.outrider.support.tls.PemFiles;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every client of the sidecar connects as curl does: with the host's roots of the moment, and by any address of a name. */
+@Tag("long")
 class HostConnectionsIT {
     private static final String NAME = "firm.example.org";
 

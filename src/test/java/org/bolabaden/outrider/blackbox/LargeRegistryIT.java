@@ -12,11 +12,13 @@ import org.awaitility.core.ConditionFactory;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A thousand services are served, changed and restarted as ten are; more than the limit are refused. */
+@Tag("long")
 class LargeRegistryIT {
     private static final int SERVICES = 1_000;
     private static final int BACKENDS = 3;

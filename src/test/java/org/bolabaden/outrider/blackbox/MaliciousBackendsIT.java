@@ -19,10 +19,12 @@ import org.bolabaden.outrider.health.probe.TestingHttpServer;
 import org.bolabaden.outrider.health.probe.TestingHttpServer.Script;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Malicious backends beside healthy ones: each fails its check, and the healthy ones are not affected. */
+@Tag("long")
 class MaliciousBackendsIT {
     private static final long GIGABYTE = 1L << 30;
     private static final int GOOD = 20;

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -84,6 +85,7 @@ class MaliciousClientsIT {
     }
 
     @Test
+    @Tag("long")
     void whoSendsARequestByteByByteIsHungUpOnAndOthersAreServedMeanwhile() throws Exception {
         String head = "GET /api/v1/status HTTP/1.1\r\nHost: localhost\r\nX-Patience: ";
         List<Socket> slow = new ArrayList<>();
@@ -113,6 +115,7 @@ class MaliciousClientsIT {
     }
 
     @Test
+    @Tag("long")
     void aBodyThatDoesNotComeIsNotWaitedFor() throws IOException {
         try (Socket socket = connect()) {
             say(

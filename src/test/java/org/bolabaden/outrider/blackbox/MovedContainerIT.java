@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A container is made anew and has another address; its name follows at once, and so does its backend. Takes root. */
+@Tag("long")
 class MovedContainerIT {
     // The JDK remembers a name for 30 s, and the native executable did so whatever we had set.
     private static final Duration BEFORE_THE_JDK_FORGETS = Duration.ofSeconds(20);

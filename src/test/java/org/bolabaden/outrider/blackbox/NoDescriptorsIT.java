@@ -15,6 +15,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>Only for the native executable. On the JVM, Quarkus reopens a jar to load a class. If that fails once, every
  * thread that needs a class from that jar waits for ever (quarkus issue 48750). Liveness and the watchdog notice that.
  */
+@Tag("long")
 class NoDescriptorsIT {
     @TempDir
     Path directory;

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.blackbox.NonsenseServer.Manner;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sentinels, Redis servers and a store that talk nonsense: each is told of once, and costs next to nothing. */
+@Tag("long")
 class NonsenseServersIT {
     private static final Duration WATCHED = Duration.ofSeconds(5);
 

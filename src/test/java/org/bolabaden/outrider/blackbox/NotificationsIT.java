@@ -13,6 +13,7 @@ import org.bolabaden.outrider.health.sentinel.RedisFleet;
 import org.bolabaden.outrider.report.notify.send.ReceivingServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -101,6 +102,7 @@ class NotificationsIT {
     }
 
     @Test
+    @Tag("long")
     void aPhoneLearnsOfFailingWritesOfADeadSiteAndOfAnUncleanStop() {
         try (RedisFleet redis =
                 RedisFleet.in(directory).replicas(1).sentinels(1, 1).start()) {

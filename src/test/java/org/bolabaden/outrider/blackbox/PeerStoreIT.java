@@ -15,6 +15,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.support.process.Programs;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Ten nodes that tell each other through a Redis or an etcd, and share out who checks what: docs/reference/configuration.md#larger-fleets. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
 class PeerStoreIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int NODES = 10;

@@ -17,10 +17,12 @@ import org.bolabaden.outrider.endtoend.rig.StandInDocker;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code outrider redeploy}: a service is replaced on a node while visitors come. */
+@Tag("long")
 class RedeployIT {
     @TempDir
     static Path directory;

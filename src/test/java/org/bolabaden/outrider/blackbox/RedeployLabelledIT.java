@@ -11,10 +11,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code outrider redeploy} of a container that is not in services.yaml, while both nodes get requests. */
+@Tag("long")
 class RedeployLabelledIT {
     private static final String HOST = "shop.example.org";
     private static final int PORT = Sidecar.freePort();

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import org.bolabaden.outrider.deployment.ManualSection;
 import org.bolabaden.outrider.health.sentinel.RedisProcess;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Each runbook of docs/troubleshooting.md#redis-takes-no-writes brings writes through HAProxy back. */
 @Execution(ExecutionMode.CONCURRENT)
 @GuardsOrWrites
+@Tag("long")
 class RedisRunbooksIT {
     @TempDir
     Path directory;

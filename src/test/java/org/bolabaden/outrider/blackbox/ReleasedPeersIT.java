@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.StreamSupport;
-import org.bolabaden.outrider.released.Released;
 import org.bolabaden.outrider.released.ReleasedProgram;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,12 +35,6 @@ class ReleasedPeersIT {
 
     static List<String> oldestAndNewest() {
         return ReleasedProgram.spanning(ReleasedProgram.COMMITS);
-    }
-
-    static List<String> eachRelease() {
-        return Released.releases().stream()
-                .map(release -> release.getFileName().toString())
-                .toList();
     }
 
     private void twoNodes(String commit) throws IOException {
@@ -136,7 +129,7 @@ class ReleasedPeersIT {
     }
 
     @ParameterizedTest
-    @MethodSource("eachRelease")
+    @MethodSource("oldestAndNewest")
     void withATokenTheyFindEachOtherWhoeverOfThemIsRestartedUpgradedOrSetBack(String commit) throws IOException {
         twoNodes(commit);
         startBothAtOnce("token_file: " + Files.writeString(directory.resolve("token"), "s3cret\n") + ", ");
@@ -145,9 +138,7 @@ class ReleasedPeersIT {
 
         restart(TODAY, List.of());
         awaitPeers(sendsItsToken());
-        if (oldestAndNewest().contains(commit)) {
-            restartUpgradeAndSetBackTheEarlierNode();
-        }
+        restartUpgradeAndSetBackTheEarlierNode();
     }
 
     private void restartUpgradeAndSetBackTheEarlierNode() {

@@ -19,10 +19,12 @@ import org.bolabaden.outrider.blackbox.Visitor.Target;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backends and services leave services.yaml under load, behind HAProxy (tcp and http) and Traefik at once. */
+@Tag("long")
 class RemovalIT {
     private static final String MAIN = "main";
 

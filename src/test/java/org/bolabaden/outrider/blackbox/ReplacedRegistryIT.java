@@ -16,10 +16,12 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two thousand backends give way to two thousand others in one change of the file. */
+@Tag("long")
 class ReplacedRegistryIT {
     private static final int SERVICES = 100;
     private static final int BACKENDS = 20;

@@ -25,10 +25,12 @@ import org.bolabaden.outrider.support.process.RunningServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The summary at the top of the status page and of the terminal, in the situations that make an operator look. */
+@Tag("long")
 class SituationsIT {
     private static final List<String> SITES = List.of("www", "shop", "blog", "wiki", "git", "mail", "cloud", "photos");
 

@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The clock of node two is eleven minutes behind. */
+@Tag("long")
 class SlowClockIT {
     private static final Duration ASKED = Duration.ofMinutes(10);
 

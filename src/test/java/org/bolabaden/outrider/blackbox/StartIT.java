@@ -14,7 +14,6 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** The sidecar starts beside an HAProxy that serves: nothing is taken out because of that. */
 @Timeout(600)
 @Execution(ExecutionMode.CONCURRENT)
-@Tag(Artefact.BOTH)
 class StartIT {
     @TempDir
     Path directory;

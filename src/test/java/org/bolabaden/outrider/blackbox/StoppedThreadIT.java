@@ -11,6 +11,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.support.systemd.NotifySocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** One thread stands still while all others work: systemd's watchdog, liveness and the events say which, and that it goes on. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
 class StoppedThreadIT {
     @TempDir
     Path directory;

@@ -21,6 +21,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Readers who ask for much and then stop reading, on every route, and outsiders who take a connection and say nothing, while a
  * backend dies.
  */
+@Tag("long")
 class StuckReadersIT {
     private static final int SERVICES = 200;
     private static final int READERS = 72;

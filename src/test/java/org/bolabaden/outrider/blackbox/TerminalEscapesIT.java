@@ -20,10 +20,12 @@ import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Escape sequences from a backend, a peer, a git server, a file name or a fake sidecar never reach the terminal. */
+@Tag("long")
 class TerminalEscapesIT {
     /** A window's title, the cursor, an eight-bit sequence, the clipboard, a line written over, a text turned round. */
     private static final String HOSTILE =

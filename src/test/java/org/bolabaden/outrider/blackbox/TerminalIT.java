@@ -14,10 +14,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a person sees on a terminal: the commands run on a pseudo terminal of {@code script}. */
+@Tag("long")
 class TerminalIT {
     private static final String ALTERNATE = "\u001b[?1049h";
     private static final String BACK = "\u001b[?1049l";

@@ -8,10 +8,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A drain of a backend of services.yaml on a node that has a Traefik and no HAProxy: docs/deploy.md. */
+@Tag("long")
 class TraefikDrainIT {
     @TempDir
     Path directory;

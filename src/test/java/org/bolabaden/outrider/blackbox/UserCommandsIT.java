@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Validate and reload commands that hang, and a HAProxy that was started otherwise than watcher.yaml says. */
+@Tag("long")
 class UserCommandsIT {
     private static final String SERVICES =
             "version: 1\ntcp:\n  redis: {port: %d, backends: [{host: 127.0.0.1, port: 1}]}\n";

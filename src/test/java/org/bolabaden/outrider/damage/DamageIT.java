@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A few changes of {@link LongDamage} by which clients fail. They get twice the time, since other tests share the machine. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
 class DamageIT {
     private static final Judgement.Bounds BOUNDS = new Judgement.Bounds(Duration.ofSeconds(30), Duration.ofSeconds(90));
 

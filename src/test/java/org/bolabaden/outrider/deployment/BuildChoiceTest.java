@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The installer takes the best build that the host has room for, and says why; if none fits, it says so before it changes anything. */
 @Tag("slow")
+@Tag("long")
 class BuildChoiceTest {
     private static final long MB = 1 << 20;
     private static final String NATIVE = "taking the native build";

@@ -18,6 +18,7 @@ import org.bolabaden.outrider.blackbox.InternalErrors;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.support.process.Programs;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -172,6 +173,7 @@ class DemoIT {
     }
 
     @Test
+    @Tag("long")
     void withoutTraefikAndRedisItSaysSoAndRunsTheOtherSteps() throws IOException, InterruptedException {
         start(List.of(Programs.need("haproxy", "haproxy")), "--once");
 
@@ -187,6 +189,7 @@ class DemoIT {
     }
 
     @Test
+    @Tag("long")
     void onceFailsIfAStepHasNotPassed() throws IOException, InterruptedException {
         Path broken = Files.createSymbolicLink(directory.resolve("haproxy"), Programs.need("false", "coreutils"));
         start(List.of(broken), "--once", "--proxy", "haproxy", "--seconds", "1");

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node's Sentinel asks for a password if those of its fleet do. The Sentinels are real, and run on the installer's files. */
 @Tag("slow")
+@Tag("long")
 class JoiningSentinelTest {
     private static final String LAST_WITH_OPEN_SENTINELS = "633e50a7";
     private static final String FILE = "/var/lib/bolabaden/sentinel/sentinel.conf";

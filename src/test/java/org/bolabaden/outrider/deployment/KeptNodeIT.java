@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.deployment.InstallerHosts.Host;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that is alone outlives its checkout, its address and its host. {@code LongKeptFleet} does the same to a fleet. */
+@Tag("long")
 class KeptNodeIT {
     private static final String BUNDLE = "/var/lib/bolabaden/bundle/helm-free-deploy";
     private static final String FILES =

@@ -8,10 +8,12 @@ import java.time.Duration;
 import java.util.List;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.deployment.InstallerHosts.Host;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A fleet grows by {@code outrider node add} over ssh, and shrinks by {@code node remove} and {@code uninstall}. */
+@Tag("long")
 class NodesComeAndGoIT {
     private static final String ADD_SECOND = "outrider node add ssh://root@10.99.0.12:2222";
     private static final String ADD_THIRD = "outrider node add root@10.99.0.13";

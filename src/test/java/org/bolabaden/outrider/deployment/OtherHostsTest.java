@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first command on hosts whose Docker, processor or sudo is not that of the tests' machine. */
 @Tag("slow")
+@Tag("long")
 class OtherHostsTest {
     private static final String INSTALL = "helm-free-deploy/bootstrap.sh --no-input --domain example.org"
             + " --email admin@example.org --name node1.example.org --address 127.0.0.1 --authority https://localhost/dir";

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** bootstrap.sh keeps what a node's owner has written, and gives an existing node nothing new unless it is asked to. */
 @Tag("slow")
+@Tag("long")
 class OwnersChangesTest {
     private static final String TWO = "node1.example.org=10.8.0.1 node2.example.org=10.8.0.2";
 

@@ -88,6 +88,7 @@ class OwnersFilesTest {
     }
 
     @Test
+    @Tag("long")
     void directoriesThatWereMadeGoWhateverTheirNames() {
         host.sh(SHARED + INSTALL + " --profiles 'edge redis observability'");
 
@@ -111,6 +112,7 @@ class OwnersFilesTest {
     }
 
     @Test
+    @Tag("long")
     void whatAnEarlierReleaseTookOverSurvivesItsUpgradeAndUninstall() {
         String own = "/var/lib/data/grafana/grafana.db /var/lib/data/outrider/pom.xml /var/lib/data/traefik/acme.json"
                 + " /var/lib/settings/haproxy/haproxy.cfg";
@@ -124,6 +126,7 @@ class OwnersFilesTest {
     }
 
     @Test
+    @Tag("long")
     void theOwnersComposeProjectOfTheBundlesNameIsLeftAlone() {
         host.sh(INSTALL + "\n" + """
                 docker run --label com.docker.compose.project=bolabaden --label com.docker.compose.service=redis \\
@@ -139,6 +142,7 @@ class OwnersFilesTest {
     }
 
     @Test
+    @Tag("long")
     void besideTheOwnersTraefikOnlyOutridersFilesLeaveItsDirectory() {
         String list = "find /var/lib/routes -printf '%p %m %U\\n' | sort";
         String before = host.sh(OWN + "own /var/lib/routes/{sites,outrider-dashboard}.yaml\n" + list);

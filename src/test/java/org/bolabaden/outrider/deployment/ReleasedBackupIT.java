@@ -10,11 +10,13 @@ import org.bolabaden.outrider.blackbox.DescribedAnswers;
 import org.bolabaden.outrider.blackbox.Sidecar;
 import org.bolabaden.outrider.deployment.InstallerHosts.Host;
 import org.bolabaden.outrider.released.Released;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Today's scripts and build restore a backup that a release has written, on an empty host, while no peer or authority answers. */
+@Tag("long")
 class ReleasedBackupIT {
     static List<Path> releases() {
         return Released.releasesWith("backup");

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A node of 0946195 gets today's settings of Traefik, and keeps what its owner has changed as the manual says. */
 @Tag("slow")
+@Tag("long")
 class UpgradedSettingsTest {
     private static final String TRUSTED = "/entryPoints/%s/forwardedHeaders/trustedIPs";
     private static final String ADDRESS = "    address: \":443\"\n";

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whether bootstrap.sh leaves the certificates to Outrider or to Traefik's resolver. */
 @Tag("slow")
+@Tag("long")
 class WhoOrdersTest {
     private static final String AUTHORITY = "https://127.0.0.1:9/directory";
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Uses deliberately broken parsers: a fault that the detector misses here, it would miss in real ones too. */
 @Tag("slow")
+@Tag("long")
 class FailureDetectorTest {
     private static final byte[] INPUT = "input".getBytes(StandardCharsets.UTF_8);
 

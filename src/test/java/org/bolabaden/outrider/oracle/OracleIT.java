@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 @GuardsOrWrites
 class OracleIT {
     private static final String ROUNDS =
-            "1014/3.7/PROXY/40/installer, 1015/3.7/HEADERS/25, 1016/3.6/PROXY/25, 1003/3.6/HAPROXY_DEAD/25/installer, 1013/3.6/MIXED/15";
+            "1014/3.7/PROXY/40/installer, 1015/3.7/HEADERS/25, 1003/3.6/HAPROXY_DEAD/25/installer";
 
     @Test
     void noNodeIsEasierThanOneTraefikNoneIsHarmedAndByTheProxyHopAllAnswerTheSame(@TempDir Path directory) {

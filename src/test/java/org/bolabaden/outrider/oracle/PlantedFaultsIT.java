@@ -17,6 +17,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * into the files that they rendered. The set-ups are generated ones: none is made for a fault.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
 class PlantedFaultsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final int AT_A_TIME = 4;

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * one file in their place.
  */
 @GuardsOrWrites
+@Tag("long")
 class ReplayedTrialsIT {
     static List<Path> trials() throws IOException {
         String named = System.getProperty("outrider.oracle.replay");

@@ -19,10 +19,12 @@ import org.bolabaden.outrider.endtoend.rig.PluginCatalogue;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What works with a plain Traefik container also works with the bundle's, which has a read-only root and the host's network. */
+@Tag("long")
 class BundledTraefikIT {
     private static final String SIGNING_PLUGIN = """
             package plugin

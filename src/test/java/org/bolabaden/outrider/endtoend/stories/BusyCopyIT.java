@@ -20,11 +20,13 @@ import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All visitors ask the first of two installed nodes. {@link LongBusyCopies} measures what they gain. */
 @GuardsOrWrites
+@Tag("long")
 class BusyCopyIT {
     private static final String SHOP = Sites.url("shop");
 

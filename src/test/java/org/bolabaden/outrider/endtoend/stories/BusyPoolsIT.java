@@ -17,11 +17,13 @@ import org.bolabaden.outrider.endtoend.rig.Regulars;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Busy and slow backends behind the proxies whose files Outrider renders. Visitors ask the first of two nodes. */
+@Tag("long")
 class BusyPoolsIT {
     private static final int HAPROXY_PORT = 8081;
 

@@ -13,10 +13,12 @@ import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.SlowLink;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The PROXY hop over a long link, with HAProxy 2.6, whose HTTP/2 has a small window unless it is told otherwise. */
+@Tag("long")
 class DistantHopIT {
     private static final int WINDOW = 64 * 1024;
     private static final int WINDOWS = 128;

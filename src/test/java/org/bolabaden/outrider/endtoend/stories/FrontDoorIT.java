@@ -20,6 +20,7 @@ import org.bolabaden.outrider.endtoend.rig.Source;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A node whose backends are healthy while its own edge turns visitors away. The node has a written service at both edges. Each test
  * compares the verdict with what a visitor really gets.
  */
+@Tag("long")
 class FrontDoorIT {
     private static final String SHOP = "https://shop.example.org/";
     private static final MoodyApplication APPLICATION = new MoodyApplication("shop");

@@ -12,12 +12,14 @@ import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** On the hop by headers, lint names what another node changes for a visitor, with the line to add. The nodes are given by name. */
+@Tag("long")
 class HopAdviceIT {
     @TempDir
     static Path directory;

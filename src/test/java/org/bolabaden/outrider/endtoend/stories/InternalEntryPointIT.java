@@ -13,6 +13,7 @@ import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The owner has an entry point "internal" at its private address, where the other node's hop arrives. Strangers never get there. */
 @GuardsOrWrites
+@Tag("long")
 class InternalEntryPointIT {
     /** Gives the node two entry points at each port, one at its private and one at its public address. */
     static void split(FleetNode node) {

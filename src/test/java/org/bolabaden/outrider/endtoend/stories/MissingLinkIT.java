@@ -18,11 +18,13 @@ import org.bolabaden.outrider.endtoend.rig.SteadyVisitors;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** alder and cedar do not reach each other, and both reach birch: two hosts behind NAT and one VPS. */
 @GuardsOrWrites
+@Tag("long")
 class MissingLinkIT {
     private Fleet fleet;
     private FleetNode alder;

@@ -14,10 +14,12 @@ import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.SteadyVisitors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** birch gets another address and then another name, while visitors ask both nodes for its open site and its guarded one. */
+@Tag("long")
 class MovedNodeIT {
     private static final String NEW_ADDRESS = "10.99.0.13";
     private static final String GUARDED = """

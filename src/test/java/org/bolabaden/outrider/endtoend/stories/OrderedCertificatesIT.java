@@ -20,6 +20,7 @@ import org.bolabaden.outrider.endtoend.rig.FleetWithAuthority;
 import org.bolabaden.outrider.endtoend.rig.KeptLoad;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -121,6 +122,7 @@ class OrderedCertificatesIT {
     }
 
     @Test
+    @Tag("long")
     void sevenNodesThatStartAtOnceMakeOneOrderByDnsAndANewOneFetchesItWhileTheAuthorityIsDown() throws IOException {
         try (FleetWithAuthority site = new FleetWithAuthority(directory, 7)) {
             List<FleetNode> nodes = site.fleet.nodes();
@@ -154,6 +156,7 @@ class OrderedCertificatesIT {
     }
 
     @Test
+    @Tag("long")
     void theSwitchFromTraefiksResolverFailsNoRequest() throws Exception {
         try (FleetWithAuthority site = new FleetWithAuthority(directory, 1)) {
             FleetNode node = site.fleet.node(1);

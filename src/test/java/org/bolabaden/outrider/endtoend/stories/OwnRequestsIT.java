@@ -29,12 +29,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All containers run on alder and have no visitors. birch must come to the same verdict. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
 class OwnRequestsIT {
     private static final Map<String, Integer> STATUS = new ConcurrentHashMap<>(Map.of("rpc", 501));
     private static final List<String> REQUESTS = new CopyOnWriteArrayList<>();

@@ -27,6 +27,7 @@ import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** When the PROXY hop cannot be used, birch says why, serves what is safe by headers, and lets no stranger past a guard. */
 @GuardsOrWrites
+@Tag("long")
 class ProxyHopFailuresIT {
     private static final String OPEN = Sites.url("shop");
     private static final String[] GUARDED = {Sites.url("list"), Sites.url("nas"), Sites.url("wiki")};

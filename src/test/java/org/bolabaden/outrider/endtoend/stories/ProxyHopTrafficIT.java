@@ -37,6 +37,7 @@ import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every kind of traffic passes the PROXY hop with the visitor's own address, and only Traefik can use HAProxy's listener. */
+@Tag("long")
 class ProxyHopTrafficIT {
     private static final String STRANGER = Source.STRANGER.address();
 

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** alder and birch run the same containers, and cedar spreads its visitors over both by the PROXY hop. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @GuardsOrWrites
+@Tag("long")
 class ProxyHopTwinsIT {
     private static final Map<String, Integer> PORTS =
             Map.of("drained", 9301, "replaced", 9302, "dying", 9303, "afar", 9304);

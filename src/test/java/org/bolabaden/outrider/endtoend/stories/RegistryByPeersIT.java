@@ -19,10 +19,12 @@ import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each node has a services.yaml of its own, and distribution.yaml says {@code method: peers}. */
+@Tag("long")
 class RegistryByPeersIT {
     private Fleet fleet;
 

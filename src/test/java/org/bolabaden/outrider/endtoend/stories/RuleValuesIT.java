@@ -12,10 +12,12 @@ import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A key in a rule may pass a login. Whatever becomes of the router, neither its node nor another shows the key. */
+@Tag("long")
 class RuleValuesIT {
     private static final String KEY = "otter";
     private static final String ROUTERS = """

@@ -19,11 +19,13 @@ import org.bolabaden.outrider.endtoend.rig.YamlFile;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three installed Sentinels refuse a client without the password, and the first node's Outrider follows their failover. */
 @GuardsOrWrites
+@Tag("long")
 class SentinelPasswordIT {
     private static final String STEP = InstalledNode.STATE + "/bundle/helm-free-deploy/protect-sentinels.sh";
 

@@ -11,10 +11,12 @@ import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.WatchedFleet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Traefik that gets the processor only now and then. {@link LongThrottledEdges} measures what its visitors get. */
+@Tag("long")
 class SlowTraefikIT {
     // Traefik runs for a twentieth of the time. The loop ends by itself, and with Traefik.
     private static final String STARVE = """

@@ -15,10 +15,12 @@ import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
 import org.bolabaden.outrider.endtoend.rig.PassedSites;
 import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A starting Traefik gives up its file provider for good if a file vanishes right after it has listed the directory. */
+@Tag("long")
 class TraefikDirectoryIT {
     @Test
     void noFileVanishesAtTheFirstStartOrWhenTheHostBoots(@TempDir Path directory) throws IOException {

@@ -8,10 +8,12 @@ import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A first user's mistakes in watcher.yaml. Each time {@code status} names the mistake, and not what follows from it. */
+@Tag("long")
 class TrueCausesIT {
     @TempDir
     Path directory;

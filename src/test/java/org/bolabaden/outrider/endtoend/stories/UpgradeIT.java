@@ -21,6 +21,7 @@ import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.released.ReleasedProgram;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -60,7 +61,9 @@ class UpgradeIT {
 
     /** The oldest release discovers nothing. */
     static List<String> releases() {
-        return ReleasedProgram.spanning(ReleasedProgram.COMMITS.stream().skip(1).toList());
+        return ReleasedProgram.spanning(ReleasedProgram.COMMITS).stream()
+                .skip(1)
+                .toList();
     }
 
     @ParameterizedTest
@@ -99,6 +102,7 @@ class UpgradeIT {
 
     @ParameterizedTest(name = "node {0} is upgraded first")
     @ValueSource(ints = {1, 2})
+    @Tag("long")
     void aGuardThatMayDependOnTheAddressStaysSharedAndOneThatStrangersPassDoesNot(int first) throws IOException {
         twoNodesOf("151b60d");
         List<String> open = List.of(Sites.url("nas"), Sites.url("intranet"));

@@ -25,11 +25,13 @@ import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sites on alder are closed and updated, and visitors at both nodes get what the commands say. */
 @GuardsOrWrites
+@Tag("long")
 class UpkeepIT {
     private static final String MESSAGE = "Zurück um 14:00 <b>& 'bald'</b> {{.X}} %[src] $HOME #1";
     private static final String SHOWN = "Zur&#252;ck um 14:00 &lt;b&gt;&amp; 'bald'&lt;/b&gt; {{.X}} %[src] $HOME #1";

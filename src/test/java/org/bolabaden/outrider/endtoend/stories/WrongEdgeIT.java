@@ -16,11 +16,13 @@ import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** alder's discovery.edge is a mistake, and leads to something else at birch. birch sends no request there, and says why. */
+@Tag("long")
 class WrongEdgeIT {
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "localhost", "10.99.0.12"})

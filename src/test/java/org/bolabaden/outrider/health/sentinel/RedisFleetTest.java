@@ -18,6 +18,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** The fixtures do what real fleets do, as far as Outrider leans on it. */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
+@Tag("long")
 class RedisFleetTest {
     @TempDir
     Path directory;

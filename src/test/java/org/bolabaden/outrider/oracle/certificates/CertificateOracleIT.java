@@ -10,10 +10,12 @@ import org.bolabaden.outrider.oracle.certificates.Situation.Addresses;
 import org.bolabaden.outrider.oracle.certificates.Situation.Place;
 import org.bolabaden.outrider.oracle.certificates.Situation.Resolver;
 import org.bolabaden.outrider.oracle.certificates.Situation.View;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One small round of the oracle of certificates, with kinds of situations that a fleet has failed in. */
+@Tag("long")
 class CertificateOracleIT {
     @TempDir
     Path directory;
