@@ -613,7 +613,7 @@
         </property>
       </activation>
       <properties>
-        <outrider.test.left-out>slow,untimed</outrider.test.left-out>
+        <outrider.test.left-out>slow,untimed,long</outrider.test.left-out>
       </properties>
       <build>
         <plugins>
@@ -652,7 +652,7 @@
                   <skip>${skipTests}</skip>
                   <target if="outrider.test.left-out" unless="skipUnitTests">
                     <echo level="info">Left out: the unit tests tagged "slow" (they start HAProxy, Redis and other programs) or "untimed" (simulations).</echo>
-                    <echo level="info">"./mvnw test" also runs no black-box test (*IT). ./verify --all installs the programs and runs them all.</echo>
+                    <echo level="info">"./mvnw test" also runs no black-box test (*IT). ./verify --all installs the programs and runs those that are not tagged "long".</echo>
                   </target>
                 </configuration>
               </execution>

@@ -56,17 +56,35 @@ class Skipped(unittest.TestCase):
         self.assertEqual(printed(f"{self.SKIP}{stages}; print_skipped"), ["verify: no test was skipped"])
 
 
-class Slowest(unittest.TestCase):
-    def test_the_ten_slowest_classes_of_all_stages_are_named(self) -> None:
-        line = "[INFO] Tests run: 3, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: {} -- in org.bolabaden.outrider.{}\n"
-        log = "".join(line.format(f"{seconds}.25 s", f"plan.Of{seconds}Test") for seconds in range(12))
-        failed = line.format("1,204 s <<< FAILURE!", "oracle.OracleIT")
-        lines = printed(f'{{ stage unit printf %s "$1"; stage native echo "{failed}"; }} >/dev/null; print_slowest', log)
-        self.assertEqual(lines[:2], ["verify: slowest: 1204 s  native: OracleIT", "verify: slowest:   11 s  unit: Of11Test"])
-        self.assertEqual(len(lines), 10)
+class ClassTimes(unittest.TestCase):
+    LINE = "[INFO] Tests run: 3, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: {} -- in org.bolabaden.outrider.{}\n"
 
-    def test_a_run_without_tests_names_none(self) -> None:
-        self.assertEqual(printed("stage build true; print_slowest"), [])
+    def times(self, *logs: tuple[str, str]) -> list[str]:
+        stages = "".join(f"stage {name} printf %s '{log}'; " for name, log in logs)
+        return [" ".join(line.split()) for line in printed(f"{{ {stages}}} >/dev/null; cat $CLASS_TIMES")]
+
+    def test_each_class_of_each_stage_is_kept_with_the_slowest_first(self) -> None:
+        unit = self.LINE.format("2.31 s", "plan.PlanTest")
+        native = "CPU time: 80.5 s -- in org.bolabaden.outrider.oracle.OracleIT\n" + self.LINE.format("1,204 s <<< FAILURE!", "oracle.OracleIT")
+        self.assertEqual(
+            self.times(("unit", unit), ("build", ""), ("native", native)),
+            ["1204.0 s 80.5 CPU native oracle.OracleIT", "2.3 s ? CPU unit plan.PlanTest"],
+        )
+
+    def test_a_class_that_runs_again_in_a_stage_has_its_last_time(self) -> None:
+        first = self.LINE.format("9 s", "DrainIT") + self.LINE.format("8 s", "DnsIT")
+        self.assertEqual(
+            self.times(("jvm", self.LINE.format("7 s", "DrainIT")), ("native", first), ("native", self.LINE.format("3 s", "DrainIT"))),
+            ["8.0 s ? CPU native DnsIT", "7.0 s ? CPU jvm DrainIT", "3.0 s ? CPU native DrainIT"],
+        )
+
+
+class QuietStages(unittest.TestCase):
+    def test_a_failed_build_shows_the_warning_that_failed_it(self) -> None:
+        log = "[INFO] Compiling\n[WARNING] /src/Plan.java:[3,5] [NullAway] returning null\n[ERROR] warnings found and -Werror specified"
+        lines = printed('quiet=yes; compile() { echo "$1"; false; }; stage analysis compile "$1"', log)
+        self.assertEqual(lines[:-1], log.splitlines()[1:])
+        self.assertRegex(lines[-1], r"^verify: analysis +FAILED in \d+ s$")
 
 
 class Count(unittest.TestCase):

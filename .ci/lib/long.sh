@@ -6,7 +6,7 @@
 # What becomes of the steps that have passed: "resume" skips them, "again" runs them, and "left" runs nothing.
 progress=resume
 
-LONG_PARTS=(simulate fuzz import mutation versions reproducible acceptance chaos oracle stories damage docker)
+LONG_PARTS=(simulate fuzz import mutation versions reproducible acceptance chaos oracle breadth stories damage docker)
 
 # Prints the classes of a part, with commas. They are found by name and package, so a new long test needs no entry.
 classes_of() { # PART
@@ -105,6 +105,7 @@ run_long() { # STEP
             stage acceptance black_box "${story_options[@]}" -Dit.test="$ACCEPTANCE"
             stage seed black_box "${story_options[@]}" -Dit.test=SeedStories -Doutrider.update-docs=false
             ;;
+        breadth) test_breadth ;;
         chaos) stage chaos black_box "${story_options[@]}" -Dit.test=Chaos -Doutrider.chaos.minutes="${count:-10}" ;;
         oracle) long_oracle ;;
         source) if [ "$jvm" = yes ]; then stage source .ci/image-from-source --jvm; else stage source .ci/image-from-source; fi ;;

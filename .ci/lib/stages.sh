@@ -5,42 +5,62 @@ summary=()
 second_tries=()
 skipped=()
 messages=()
-# "SECONDS STAGE CLASS" for each test class that has run.
-class_times=()
 failed=no
-# With "yes", a stage shows nothing of its log but the errors.
+# With "yes", a stage shows nothing of its log but the errors, and prints its line when it ends.
 quiet=no
 tests_run=0 tests_failed=0 tests_skipped=0
 declare -A begun=() failures_of=()
 # An answer that differs from the OpenAPI document fails its test, unless the test is waiting and simply asks again. That is a second try
 # too, so the tests also write such answers into this file (DescribedAnswers.java).
 MISMATCHES=target/openapi-mismatches.txt
+CLASS_TIMES=target/class-times.txt
+# The tests then print the processor time of each class (ClassCpuTime.java).
+export OUTRIDER_PRINT_CPU_TIME=true
 
 # Runs a stage and notes how it ended; fails when it does.
 attempt() { # NAME COMMAND...
-    local name=$1 log=target/verify-$1.log began=$SECONDS outcome=passed took totals test
+    local name=$1 log=target/verify-$1.log began=$SECONDS outcome=passed took totals test line
     shift
-    if [ "$1" != await ]; then say "$name: runs, see $log"; fi
+    if [ "$1" != await ]; then announce "$name: runs, see $log"; fi
     mkdir -p target
     if [ "$1" != await ]; then : >"$(skipped_file "$name")"; fi
     OUTRIDER_SKIPPED=$(skipped_file "$name") "$@" </dev/null 2>&1 | keep_log "$log" || outcome=FAILED
     if [ $outcome = FAILED ] && [ $quiet = yes ]; then print_errors "$log"; fi
     took="in $((SECONDS - began)) s"
     if [ "$1" = await ]; then took="in $(cut -d' ' -f2 "target/.verify-$name.end") s, $((SECONDS - began)) s of them awaited"; fi
-    summary+=("$(printf '%-10s %s %s' "$name" $outcome "$took")")
+    line=$(printf '%-10s %s %s' "$name" $outcome "$took")
     # Collect the totals of Surefire and Failsafe. The pattern skips the lines of single classes, which have "Time elapsed".
     local failed_before=$tests_failed
     while IFS= read -r totals; do
         count_tests "$totals"
-        summary+=("           $totals")
+        line+=". $totals"
     done < <(sed -n 's/^\[[A-Z]*\] *\(Tests run: [^T]*\)$/\1/p' "$log")
+    if [ $quiet = yes ]; then echo "verify: $line"; else summary+=("$line"); fi
     failures_of[$name]=$((tests_failed - failed_before))
     while IFS= read -r test; do
         skipped+=("$name: $test")
     done < <(sort -u "$(skipped_file "$name")")
-    mapfile -t -O ${#class_times[@]} class_times < <(sed -nE "s/.*Time elapsed: ([0-9,]+)[.0-9]* s.* -- in ([a-z0-9]+\.)*/\1 $name /p" "$log" | tr -d ,)
+    keep_class_times "$name"
     mapfile -t -O ${#messages[@]} messages < <(failure_messages "$name")
     [ $outcome = passed ]
+}
+
+# A quiet run says what runs only to somebody who watches.
+announce() { # TEXT
+    if [ $quiet = no ] || [ -t 2 ]; then say "$1"; fi
+}
+
+# Adds the classes of a stage to CLASS_TIMES, which has the last time of each class in each stage, the slowest first.
+keep_class_times() { # NAME
+    touch $CLASS_TIMES
+    awk -v stage="$1" '
+        FILENAME != ARGV[1] { if (!($5 == stage && $6 in seconds)) print; next }
+        { class = $NF; sub(/^org\.bolabaden\.outrider\./, "", class) }
+        /^CPU time: .* -- in / { cpu[class] = $3 }
+        /Time elapsed: .* -- in / { sub(/.*Time elapsed: /, ""); gsub(/,/, ""); seconds[class] += $1 }
+        END { for (class in seconds) printf "%7.1f s %7s CPU  %-10s %s\n", seconds[class], class in cpu ? cpu[class] : "?", stage, class }
+    ' "target/verify-$1.log" $CLASS_TIMES | LC_ALL=C sort -rn >$CLASS_TIMES.new
+    mv $CLASS_TIMES.new $CLASS_TIMES
 }
 
 # Prints a line for each of the first twenty failed tests of a stage. A long message keeps its beginning and its end.
@@ -63,8 +83,9 @@ keep_log() { # FILE
     if [ $quiet = yes ]; then cat >"$1"; else tee "$1"; fi
 }
 
+# The compiler's warnings count, because they fail the build.
 print_errors() { # LOG
-    if grep -q '^\[ERROR\]' "$1"; then grep -m 40 -A 10 '^\[ERROR\]' "$1"; else tail -n 40 "$1"; fi
+    if grep -q '^\[ERROR\]' "$1"; then grep -m 40 -A 10 -E '^\[ERROR\]|^\[WARNING\] .*\.java:' "$1"; else tail -n 40 "$1"; fi
 }
 
 count_tests() { # "Tests run: 12, Failures: 0, Errors: 0, Skipped: 0"
@@ -84,10 +105,6 @@ print_skipped() {
     else
         printf 'verify: skipped: %s\n' "${skipped[@]}"
     fi
-}
-
-print_slowest() {
-    printf '%s\n' "${class_times[@]}" | sort -rn | awk 'NF && NR <= 10 { printf "verify: slowest: %4d s  %s: %s\n", $1, $2, $3 }'
 }
 
 print_second_tries() {
@@ -138,9 +155,8 @@ failed_tests() { # NAME
 }
 
 print_summary() {
-    printf '\n'
-    print_slowest
-    printf 'verify: %s\n' "${summary[@]}"
+    if [ $quiet = no ]; then printf '\n'; fi
+    if [ ${#summary[@]} -gt 0 ]; then printf 'verify: %s\n' "${summary[@]}"; fi
     print_skipped
     print_second_tries
     if [ ${#messages[@]} -gt 0 ]; then printf 'verify: failure: %s\n' "${messages[@]}"; fi
@@ -161,7 +177,7 @@ stop_if_failed() {
 begin() { # NAME COMMAND...
     local name=$1
     shift
-    say "$name: runs meanwhile, see target/verify-$name.meanwhile.log"
+    announce "$name: runs meanwhile, see target/verify-$name.meanwhile.log"
     mkdir -p target
     rm -f "target/.verify-$name.end"
     : >"$(skipped_file "$name")"

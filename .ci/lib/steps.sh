@@ -2,6 +2,8 @@
 # shellcheck shell=bash disable=SC2154,SC2034 # the options come from ./verify, and the summary from stages.sh
 
 ACCEPTANCE=SanityChecklist,FailureStories,Certificates
+# The tests with this tag run only in ./verify --long.
+NOT_LONG=-DexcludedGroups=long
 NO_ANALYSIS=-Danalysis=-parameters
 NO_GRAALVM="no native-image; set GRAALVM_HOME to a GraalVM or Mandrel for JDK $JDK_VERSION"
 
@@ -58,17 +60,21 @@ test_scripts() {
     stage scripts with_programs "$level" python3 -B -m unittest discover -s .ci
 }
 
-test_jdk_channels() {
-    test_stage channels unit_tests -Dtest='%regex[.*/probe(/engine|/protocols)?/\w+Test.class]' -Doutrider.sockets=jdk
+# Does all that only computes, and so keeps both processors busy. No test with a deadline may run meanwhile.
+compile_and_compute() {
+    begin released .ci/released --spanning
+    begin image build_image
+    begin untimed unit_tests -Dgroups=untimed $NOT_LONG -Doutrider.test.processes=1 -Doutrider.test.compiler="$OPTIMISING"
+    test_scripts
+    stop_if_failed
+    local name
+    for name in untimed released analysis image; do stage $name await $name; done
 }
 
-# Where the native executable passes all black-box tests, the JVM build gets those that cover what differs.
+# Where the native executable runs the black-box tests, the JVM build gets those that cover what differs.
 test_jvm_beside_native() {
-    test_stage jvm black_box -Dgroups=both
+    test_stage jvm black_box -Dgroups=both $NOT_LONG -Doutrider.test.processes=2
 }
-
-# A shallow clone cannot build the earlier releases. The summary then names their tests as skipped.
-await_releases() { await released || true; }
 
 need_graalvm() {
     if ! find_graalvm >/dev/null && [ -n "${OUTRIDER_NATIVE_KIT_SETUP:-}" ]; then stage kit prepare_native_kit; fi
@@ -89,11 +95,10 @@ build_image() {
     fi
 }
 
-# Runs at a low priority, so that the tests get the processors first. The options are for the builder's own JVM, and
-# do not change the executable.
+# The options are for the builder's own JVM, and do not change the executable.
 compile_image() {
     local builder=(+UseTransparentHugePages "${THRIFTY_COMPILER[@]}")
-    with_graalvm "$graalvm" nice -n 15 ./mvnw cyclonedx:makeBom quarkus:build jdeb:jdeb@default -Dnative \
+    with_graalvm "$graalvm" ./mvnw cyclonedx:makeBom quarkus:build jdeb:jdeb@default -Dnative \
         -Dquarkus.native.additional-build-args-append="$(IFS=, && echo "${builder[*]/#/-J-XX:}")"
 }
 
@@ -102,27 +107,34 @@ is_current() { # FILE SOURCE...
     [ -e "$1" ] && [ -z "$(find "${@:2}" pom.xml -newer "$1" -print -quit)" ]
 }
 
-# The packages of whole nodes have the long classes. They start at once, in processes of their own, so that at most two of them run together.
-# A fleet that waits for a processor goes on polling, so more at a time cost more in all.
+# The tests of single sidecars mostly wait, so four of them run side by side. Two cores carry two fleets of whole nodes, but only one of the
+# oracle's, which read hundreds of routers each second. A fleet that waits for a processor goes on polling, so more at a time cost more in all.
 test_native() {
-    local whole_nodes='%regex[.*/outrider/(damage|deployment|endtoend|oracle|released)/.*IT.class]' name again=()
-    local run=(black_box -Doutrider.artefact=native)
-    begin fleets "${run[@]}" -Dit.test="$whole_nodes,!OracleIT,!PlantedFaultsIT" -Doutrider.test.run=fleets -Doutrider.test.processes=2
-    attempt native "${run[@]}" -Dit.test="*IT,!$whole_nodes" -Doutrider.test.processes=3 || again+=(native)
-    attempt fleets await fleets || again+=(fleets)
-    for name in "${again[@]}"; do repeat_if_late "$name" "${run[@]}"; done
-    # These fleets read hundreds of routers each second. Beside other tests they live ten times as long, and cost twice as much.
-    test_stage oracle black_box -Doutrider.artefact=native -Doutrider.test.processes=1 -Doutrider.test.run=oracle \
-        -Dit.test=OracleIT,PlantedFaultsIT
+    local whole_nodes='%regex[.*/outrider/((damage|deployment|endtoend|fleet|oracle|released)/.*|blackbox/(Discovery|Seed))IT.class]'
+    test_on_native sidecars 4 "*IT,!$whole_nodes"
+    test_on_native fleets 2 "$whole_nodes,!OracleIT"
+    test_on_native oracle 1 OracleIT
 }
 
+test_on_native() { # STAGE PROCESSES CLASSES
+    test_stage "$1" black_box -Doutrider.artefact=native $NOT_LONG -Doutrider.test.run="$1" -Doutrider.test.processes="$2" -Dit.test="$3"
+}
+
+# One fleet under load keeps two cores busy, so nothing runs beside it.
 test_acceptance() {
     if [ "$EUID" != 0 ]; then
         summary+=("acceptance left out: a network of its own needs root")
         return
     fi
-    test_stage acceptance black_box -Doutrider.artefact=native -Doutrider.test.processes=2 -Doutrider.test.run=acceptance \
-        -Dit.test=$ACCEPTANCE,SeedStories
+    test_on_native acceptance 1 $ACCEPTANCE
+}
+
+# Runs all that NOT_LONG leaves out, and the health checks over the JDK's channels, which serve where Linux's system calls cannot.
+test_breadth() {
+    stage released .ci/released
+    test_stage long-unit unit_tests -Dgroups=long -Doutrider.test.processes=2
+    test_stage channels unit_tests -Dtest='%regex[.*/probe(/engine|/protocols)?/\w+Test.class]' -Doutrider.sockets=jdk
+    test_stage breadth black_box "${story_options[@]}" -Dgroups=long -Doutrider.test.processes=2
 }
 
 # Builds what the stories of a long run start, and sets story_options.

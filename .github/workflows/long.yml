@@ -13,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [simulate, fuzz, import, mutation, versions, reproducible, acceptance, chaos, oracle, stories, damage, docker]
+        part: [simulate, fuzz, import, mutation, versions, reproducible, acceptance, chaos, oracle, breadth, stories, damage, docker]
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     # The tests are written for Debian 12 and its packages. They make network namespaces and mounts, and run containers.

@@ -12,7 +12,7 @@ permissions:
 jobs:
   verify:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 60
     # The tests are written for Debian 12 and its packages. They make network namespaces and mounts, and run containers.
     container:
       image: debian:12
@@ -22,7 +22,7 @@ jobs:
       - name: Install what the checkout needs
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends ca-certificates git
+          apt-get install -y --no-install-recommends ca-certificates git zstd
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
         with:
@@ -32,6 +32,15 @@ jobs:
         with:
           distribution: mandrel
           java-version: "25"
+      # The libraries, the tools and the builds of earlier releases. The native executable differs for almost every commit.
+      - uses: actions/cache@v5
+        with:
+          path: |
+            /root/.m2
+            /var/cache/outrider
+            /root/.cache/outrider/*
+            !/root/.cache/outrider/native
+          key: verify-${{ runner.arch }}-${{ hashFiles('pom.xml', '.mvn/**', '.ci/**', 'src/test/java/**/ReleasedProgram.java') }}
       - run: .ci/run
         env:
           HOME: /root  # the scripts fill the cache below HOME, and Java looks below root's own directory
