@@ -111,6 +111,7 @@ final class Worker {
                 String[] name = words[2].split("/");
                 yield server(name[0], name[1]).map(server -> set(server, words)).orElse("No such server.");
             }
+            case "wait" -> "Done.";
             case "add" -> add(words);
             case "del" -> {
                 String[] name = words[2].split("/");
@@ -134,6 +135,7 @@ final class Worker {
     private String show(String[] words, long now) {
         return switch (words[1]) {
             case "cli" -> "admin";
+            case "backend" -> "# name\n" + String.join("\n", backends.keySet());
             case "info" ->
                 "Name: HAProxy\nVersion: 3.2.0\nPid: " + pid + "\nUptime_sec: " + (now - since) / 1_000_000_000L;
             case "servers" -> STATE_HEADER + states(words.length > 3 ? words[3] : "");

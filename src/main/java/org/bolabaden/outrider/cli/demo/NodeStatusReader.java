@@ -2,6 +2,7 @@ package org.bolabaden.outrider.cli.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -9,16 +10,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.support.json.JsonTrees;
 
 /** Reads what one node's Outrider and HAProxy say. An answer is empty while they do not say it, or do not answer. */
 record NodeStatusReader(DemoNode node) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    // Columns of HAProxy's "show servers state".
-    private static final int BACKEND = 1;
-    private static final int ADDRESS = 4;
-    private static final int WEIGHT = 7;
 
     /** The weight of one server in HAProxy, and that of the other server in its pool. Outrider may change both. */
     record Weights(int own, int other) {
@@ -75,7 +74,8 @@ record NodeStatusReader(DemoNode node) {
     /** Returns the weights that HAProxy has for the site's servers on these nodes. */
     Optional<Weights> weights(String site, DemoNode owner, DemoNode other) {
         try {
-            String state = new RuntimeSocket(node.haproxySocket().toString(), TIMEOUT).say("show servers state");
+            ActualState state =
+                    ActualState.read(new RuntimeSocket(node.haproxySocket().toString(), TIMEOUT));
             return weight(state, site, owner)
                     .flatMap(own -> weight(state, site, other).map(its -> new Weights(own, its)));
         } catch (IOException reloading) {
@@ -83,12 +83,11 @@ record NodeStatusReader(DemoNode node) {
         }
     }
 
-    private static Optional<Integer> weight(String state, String site, DemoNode owner) {
-        return state.lines()
-                .map(line -> line.split(" ", -1))
-                .filter(row ->
-                        row.length > WEIGHT && row[BACKEND].contains(site) && row[ADDRESS].equals(owner.address()))
-                .map(row -> Integer.valueOf(row[WEIGHT]))
+    private static Optional<Integer> weight(ActualState state, String site, DemoNode owner) {
+        return state.servers().values().stream()
+                .filter(server -> server.ref().backend().contains(site)
+                        && server.address().map(InetAddress::getHostAddress).equals(Optional.of(owner.address())))
+                .map(ServerState::weight)
                 .findFirst();
     }
 

@@ -62,6 +62,12 @@ public final class HaproxyProcess implements AutoCloseable {
             return section("backend " + name, List.of(lines));
         }
 
+        /** That many backends, {@code pool0} and so on, each with that many unchecked servers. */
+        public Builder pools(int backends, int servers) {
+            text.append(HaproxyProcess.pools(backends, servers));
+            return this;
+        }
+
         /** A frontend on a free port; see {@link HaproxyProcess#port}. */
         public Builder frontend(String name, String backend) {
             int port = FreePorts.next();
@@ -105,6 +111,18 @@ public final class HaproxyProcess implements AutoCloseable {
                 throw new UncheckedIOException(e);
             }
         }
+    }
+
+    /** Returns the sections of {@link Builder#pools}. */
+    public static String pools(int backends, int servers) {
+        StringBuilder sections = new StringBuilder();
+        for (int backend = 0; backend < backends; backend++) {
+            sections.append("backend pool").append(backend).append('\n');
+            for (int server = 0; server < servers; server++) {
+                sections.append("  server web%d 127.0.%d.%d:1\n".formatted(server, server / 250, 1 + server % 250));
+            }
+        }
+        return sections.toString();
     }
 
     /** The runtime API's path. */
@@ -177,7 +195,20 @@ public final class HaproxyProcess implements AutoCloseable {
 
     /** Starts a new worker by signal; returns at once. */
     public void reload() throws IOException, InterruptedException {
-        new ProcessBuilder("kill", "-USR2", Long.toString(process.pid()))
+        signal("USR2");
+    }
+
+    /** Makes a HAProxy without a master stand still, as in a paused container. */
+    public void stall() throws IOException, InterruptedException {
+        signal("STOP");
+    }
+
+    public void resume() throws IOException, InterruptedException {
+        signal("CONT");
+    }
+
+    private void signal(String name) throws IOException, InterruptedException {
+        new ProcessBuilder("kill", "-" + name, Long.toString(process.pid()))
                 .inheritIO()
                 .start()
                 .waitFor();

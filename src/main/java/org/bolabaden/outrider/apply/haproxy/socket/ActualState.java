@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.apply.haproxy.socket;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -14,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The state of the running HAProxy, read from one worker on one connection.
+ * The state of the running HAProxy, read from one worker.
  *
  * @param worker the worker that answered
  * @param servers the servers by name, in HAProxy's order
@@ -27,7 +26,7 @@ public record ActualState(
         Map<ServerRef, ProxyStats> serverStats,
         Map<String, ProxyStats> backendStats) {
     /** With more backends than this, one table of all backends is cheaper to read than one table for each. */
-    public static final int FEW_BACKENDS = 8;
+    private static final int FEW_BACKENDS = 8;
 
     public ActualState {
         servers = Collections.unmodifiableMap(new LinkedHashMap<>(servers));
@@ -37,7 +36,7 @@ public record ActualState(
     }
 
     /**
-     * Reads the state of all backends and servers on one connection.
+     * Reads the state of all backends and servers.
      *
      * @throws IOException if HAProxy does not answer within the socket's deadline, or another program answers
      */
@@ -47,8 +46,7 @@ public record ActualState(
 
     /** Returns the unparsed answers of a full reading: the worker, the servers' states, and the statistics. */
     public static List<List<String>> ask(RuntimeSocket socket) throws IOException {
-        // In "show stat", type 6 selects backends (2) and servers (4).
-        return socket.tables("show info", "show servers state", "show stat -1 6 -1");
+        return socket.stateTables().all();
     }
 
     /**
@@ -62,10 +60,13 @@ public record ActualState(
         if (backends.size() > FEW_BACKENDS) {
             return read(socket);
         }
-        List<String> questions = new ArrayList<>(List.of("show info"));
-        backends.forEach(name -> questions.addAll(List.of("show servers state " + name, ProxyStats.servers(name))));
         try {
-            ActualState some = of(socket.tables(questions.toArray(String[]::new)));
+            Optional<List<List<String>>> answers = socket.stateTables()
+                    .of(backends, backends.stream().map(ProxyStats::servers).toList());
+            if (answers.isEmpty()) {
+                return read(socket);
+            }
+            ActualState some = of(answers.get());
             // Fall back to reading all backends if statistics are missing. HAProxy omits them when it is asked for one
             // backend by name and a frontend has the same name.
             return some.serverStats.keySet().containsAll(wanted) ? some : read(socket);
@@ -74,14 +75,14 @@ public record ActualState(
         }
     }
 
-    /** Parses the answer to {@code show info}, followed by pairs of a table of states and a table of statistics. */
+    /** Parses the answer to {@code show info}, followed by a table of states and by tables of statistics. */
     public static ActualState of(List<List<String>> answers) throws UnreadableReplyException {
         Map<ServerRef, ServerState> states = new LinkedHashMap<>();
         Map<ServerRef, ProxyStats> servers = new HashMap<>();
         Map<String, ProxyStats> backends = new HashMap<>();
-        for (int at = 1; at < answers.size(); at += 2) {
-            ServerState.parse(answers.get(at)).forEach(row -> states.put(row.ref(), row));
-            for (ProxyStats row : ProxyStats.parse(answers.get(at + 1))) {
+        ServerState.parse(answers.get(1)).forEach(row -> states.put(row.ref(), row));
+        for (List<String> table : answers.subList(2, answers.size())) {
+            for (ProxyStats row : ProxyStats.parse(table)) {
                 if (row.whole()) {
                     backends.put(row.proxy(), row);
                 } else {

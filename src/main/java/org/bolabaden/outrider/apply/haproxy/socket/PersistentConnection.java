@@ -17,6 +17,7 @@ public final class PersistentConnection implements AutoCloseable {
     private static final int CHUNK = 16_384;
 
     private final SocketChannel channel;
+    private boolean answering;
 
     public PersistentConnection() throws IOException {
         channel = SocketChannel.open(StandardProtocolFamily.UNIX);
@@ -29,6 +30,7 @@ public final class PersistentConnection implements AutoCloseable {
             throw new IOException(socket + " is not accepting connections");
         }
         send("prompt;" + commands);
+        answering = true;
         long end = System.nanoTime() + RuntimeSocket.DEFAULT_DEADLINE.toNanos();
         StringBuilder answer = new StringBuilder();
         ByteBuffer chunk = ByteBuffer.allocate(CHUNK);
@@ -42,6 +44,7 @@ public final class PersistentConnection implements AutoCloseable {
                 answer.append(StandardCharsets.ISO_8859_1.decode(chunk.flip()));
             }
         }
+        answering = false;
         return answer.toString();
     }
 
@@ -71,8 +74,13 @@ public final class PersistentConnection implements AutoCloseable {
         }
     }
 
+    /** Closes the connection. An answer that {@link #begin} has left unread is first read to its end, in the background. */
     @Override
     public void close() {
+        if (answering) {
+            LateAnswer.finish(channel, ByteBuffer.allocate(0));
+            return;
+        }
         try {
             channel.close();
         } catch (IOException ignored) {

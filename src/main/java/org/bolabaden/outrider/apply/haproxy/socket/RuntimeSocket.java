@@ -1,31 +1,15 @@
 package org.bolabaden.outrider.apply.haproxy.socket;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
-import java.net.SocketException;
-import java.net.SocketTimeoutException;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
-import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
-import java.nio.channels.UnresolvedAddressException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * The client of HAProxy's runtime API. Each exchange has its own connection, so nothing is left over from the previous
- * one and a reloaded worker is found automatically. Every exchange ends at its deadline, answered or not. Safe for use
- * by several threads.
+ * one and a reloaded worker is found automatically. A caller waits no longer than its deadline, and a
+ * {@link LateAnswer} is read to its end in the background. Safe for use by several threads.
  */
 public final class RuntimeSocket {
     /**
@@ -38,6 +22,7 @@ public final class RuntimeSocket {
 
     private final String address;
     private final SocketExchange exchange;
+    private final StateTableReader stateTables = new StateTableReader(this);
 
     /**
      * Creates the runtime socket with the default deadline, without connecting.
@@ -74,14 +59,29 @@ public final class RuntimeSocket {
      * @throws IOException if HAProxy does not answer every question completely and in time
      */
     public List<String> ask(String... questions) throws IOException {
-        return tables(questions).stream()
+        return shortTables(questions).stream()
                 .map(lines -> lines.isEmpty() ? "" : String.join("\n", lines) + "\n")
                 .toList();
     }
 
-    /** Asks like {@link #ask}, and returns each answer as its lines. This is the form for large tables. */
+    /**
+     * Asks like {@link #ask}, and returns each answer as its lines. This is the form for long tables, of which only one is under way at a
+     * time. The other methods do not wait for it.
+     */
     public List<List<String>> tables(String... questions) throws IOException {
-        List<String> lines = exchange.lines(String.join(";", questions));
+        return answers(exchange.longLines(String.join(";", questions)), questions);
+    }
+
+    List<List<String>> shortTables(String... questions) throws IOException {
+        return answers(exchange.lines(String.join(";", questions)), questions);
+    }
+
+    /** Returns the only safe way to send {@code show servers state}. */
+    public StateTableReader stateTables() {
+        return stateTables;
+    }
+
+    private static List<List<String>> answers(List<String> lines, String... questions) throws UnreadableReplyException {
         List<List<String>> answers = new ArrayList<>();
         int begin = 0;
         for (int at = 0; at < lines.size() - 1; at++) {
@@ -187,7 +187,7 @@ public final class RuntimeSocket {
     /** Asks whether HAProxy's master process listens at the address. */
     boolean leadsToMaster() {
         try {
-            return exchange instanceof SocketExchange.Connections
+            return exchange instanceof Connections
                     && !new MasterSocket(address, DEFAULT_DEADLINE)
                             .processes()
                             .workers()
@@ -227,6 +227,11 @@ public final class RuntimeSocket {
             return ResponseLineBuffer.split(say(line));
         }
 
+        /** Sends a line whose answer may be long, when no other such line is under way. */
+        default List<String> longLines(String line) throws IOException {
+            return lines(line);
+        }
+
         /**
          * Returns an exchange that opens a new connection for each line.
          *
@@ -235,128 +240,7 @@ public final class RuntimeSocket {
          * @throws IllegalArgumentException when it is no address
          */
         static SocketExchange with(SocketKind kind, String address, Duration deadline) {
-            return new Connections(kind, kind.title() + " " + address, Connections.target(address), deadline);
-        }
-
-        /** An exchange that opens a new connection for each line. */
-        record Connections(SocketKind kind, String name, SocketAddress target, Duration deadline)
-                implements SocketExchange {
-            private static final Pattern PREFIX = Pattern.compile("(unix|ipv4|ipv6|tcp|tcp4|tcp6)@(.*)");
-            private static final Pattern HOST_AND_PORT =
-                    Pattern.compile("\\[([0-9A-Fa-f:.]+)]:([0-9]{1,5})|([^:/]+):([0-9]{1,5})");
-            // Linux allows 108 bytes for a socket's path (sun_path), including the closing zero.
-            private static final int LONGEST_PATH = 107;
-            // This size holds the statistics of 20,000 servers; a larger answer does not come from HAProxy.
-            private static final int LARGEST_ANSWER = 32 << 20;
-            private static final int BYTES_PER_DEADLINE = 1 << 20;
-
-            // The wait for an answer goes in steps of this many nanoseconds. A step that takes more than twice as long
-            // shows that this process
-            // stood still, as in a full collection, and that time is not held against HAProxy.
-            private static final long LONGEST_WAIT = 100_000_000;
-
-            private static SocketAddress target(String text) {
-                Matcher prefixed = PREFIX.matcher(text);
-                String bare = prefixed.matches() ? prefixed.group(2) : text;
-                Matcher host = HOST_AND_PORT.matcher(bare);
-                if (text.startsWith("unix@") || bare.indexOf('/') >= 0) {
-                    if (!bare.isEmpty() && bare.length() <= LONGEST_PATH) {
-                        return UnixDomainSocketAddress.of(bare);
-                    }
-                } else if (host.matches()) {
-                    int group = host.group(1) != null ? 1 : 3;
-                    Endpoint endpoint = new Endpoint(host.group(group), Integer.parseInt(host.group(group + 1)));
-                    return InetSocketAddress.createUnresolved(endpoint.host(), endpoint.port());
-                }
-                throw new IllegalArgumentException("not a HAProxy runtime socket: '" + text + "' (a path of at most "
-                        + LONGEST_PATH + " bytes, or host:port)");
-            }
-
-            @Override
-            public String say(String line) throws IOException {
-                return String.join("\n", lines(line));
-            }
-
-            @Override
-            public List<String> lines(String line) throws IOException {
-                // A host's name is looked up anew each time, because a container's address changes.
-                SocketAddress to = target instanceof InetSocketAddress host
-                        ? new InetSocketAddress(host.getHostString(), host.getPort())
-                        : target;
-                try (Selector selector = Selector.open();
-                        SocketChannel channel = to instanceof UnixDomainSocketAddress
-                                ? SocketChannel.open(StandardProtocolFamily.UNIX)
-                                : SocketChannel.open()) {
-                    channel.configureBlocking(false);
-                    ByteBuffer out = ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.US_ASCII));
-                    int first = channel.connect(to) ? write(channel, out) : SelectionKey.OP_CONNECT;
-                    return converse(channel.register(selector, first), out);
-                } catch (SocketException refused) {
-                    throw file().flatMap(file -> file.explain(refused))
-                            .<IOException>map(fault -> new SocketMisconfiguration.Found(name, fault, refused))
-                            .orElseGet(() -> new IOException(name + ": " + refused.getMessage(), refused));
-                } catch (UnresolvedAddressException unknown) {
-                    throw new IOException("the host of " + name + " does not resolve", unknown);
-                }
-            }
-
-            @Override
-            public Optional<SocketFileDiagnostics> file() {
-                return target instanceof UnixDomainSocketAddress unix
-                        ? Optional.of(new SocketFileDiagnostics(kind, unix.getPath()))
-                        : Optional.empty();
-            }
-
-            /** Writes as much as the socket takes, and returns what to wait for next. */
-            private int write(SocketChannel channel, ByteBuffer out) throws IOException {
-                channel.write(out);
-                if (out.hasRemaining()) {
-                    return SelectionKey.OP_WRITE;
-                }
-                // The master keeps the connection open until we close our side.
-                if (kind == SocketKind.MASTER) {
-                    channel.shutdownOutput();
-                }
-                return SelectionKey.OP_READ;
-            }
-
-            private List<String> converse(SelectionKey key, ByteBuffer out) throws IOException {
-                SocketChannel channel = (SocketChannel) key.channel();
-                ResponseLineBuffer answer = new ResponseLineBuffer();
-                long waited = 0;
-                long lookedAt = System.nanoTime();
-                while (answer.size() <= LARGEST_ANSWER) {
-                    // Each MiB received extends the deadline: a long table takes time, but a peer that only drips bytes
-                    // gains nothing.
-                    await(key.selector(), deadline.toNanos() * (1 + answer.size() / BYTES_PER_DEADLINE) - waited);
-                    long now = System.nanoTime();
-                    waited += Math.min(now - lookedAt, 2 * LONGEST_WAIT);
-                    lookedAt = now;
-                    if (key.selector().selectedKeys().isEmpty()) {
-                        continue;
-                    }
-                    if (key.isConnectable() && channel.finishConnect()) {
-                        key.interestOps(SelectionKey.OP_WRITE);
-                    } else if (key.isWritable()) {
-                        key.interestOps(write(channel, out));
-                    } else if (key.isReadable() && channel.read(answer.room()) < 0) {
-                        // HAProxy closes when it has answered the line.
-                        return answer.lines();
-                    }
-                }
-                throw new IOException(name + " sent more than " + (LARGEST_ANSWER >> 20) + " MiB for one answer");
-            }
-
-            private void await(Selector selector, long leftNanos) throws IOException {
-                if (leftNanos <= 0) {
-                    throw new SocketTimeoutException(name + " did not answer within " + deadline.toMillis() + " ms");
-                }
-                selector.selectedKeys().clear();
-                selector.select(Math.ceilDiv(Math.min(leftNanos, LONGEST_WAIT), 1_000_000));
-                if (Thread.currentThread().isInterrupted()) {
-                    throw new InterruptedIOException("interrupted while waiting for " + name);
-                }
-            }
+            return Connections.to(kind, address, deadline);
         }
     }
 }

@@ -31,19 +31,32 @@ public record StaleSocketDetector(String address, RuntimeSocket.SocketExchange r
         try {
             return runtime.lines(line);
         } catch (IOException failed) {
-            if (failed instanceof SocketMisconfiguration.Found
-                    || !(failed.getCause() instanceof ConnectException)
-                    || !hasWorker()) {
-                throw failed;
-            }
-            throw new SocketMisconfiguration.Found(
-                    SocketKind.RUNTIME.title(),
-                    new SocketMisconfiguration(
-                            SocketMisconfiguration.Type.MISSING,
-                            "HAProxy runs, but does not listen at " + address,
-                            SocketKind.RUNTIME.instruction(address, "mode 660", false)),
-                    failed);
+            throw explained(failed);
         }
+    }
+
+    @Override
+    public List<String> longLines(String line) throws IOException {
+        try {
+            return runtime.longLines(line);
+        } catch (IOException failed) {
+            throw explained(failed);
+        }
+    }
+
+    private IOException explained(IOException failed) {
+        if (failed instanceof SocketMisconfiguration.Found
+                || !(failed.getCause() instanceof ConnectException)
+                || !hasWorker()) {
+            return failed;
+        }
+        return new SocketMisconfiguration.Found(
+                SocketKind.RUNTIME.title(),
+                new SocketMisconfiguration(
+                        SocketMisconfiguration.Type.MISSING,
+                        "HAProxy runs, but does not listen at " + address,
+                        SocketKind.RUNTIME.instruction(address, "mode 660", false)),
+                failed);
     }
 
     @Override

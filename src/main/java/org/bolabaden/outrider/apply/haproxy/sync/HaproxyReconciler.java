@@ -25,7 +25,6 @@ import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.HealthUp;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -366,18 +365,11 @@ final class HaproxyReconciler {
     }
 
     private ActualState readAgain(ActualState before, Set<String> changed) throws IOException {
-        boolean all = changed.size() > ActualState.FEW_BACKENDS;
-        List<String> questions = new ArrayList<>(List.of("show info"));
-        if (all) {
-            questions.add("show servers state");
-        } else {
-            changed.forEach(backend -> questions.add("show servers state " + backend));
-        }
-        List<String> answers = socket.ask(questions.toArray(String[]::new));
-        if (WorkerInfo.parse(answers.getFirst()).pid() != before.worker().pid()) {
+        Optional<List<ServerState>> rows = socket.stateTables().rows(before.worker(), changed);
+        if (rows.isEmpty()) {
             return refresh();
         }
-        ActualState now = before.with(all ? before.backends() : changed, rows(answers));
+        ActualState now = before.with(changed, rows.get());
         actual = now;
         return now;
     }
@@ -392,11 +384,8 @@ final class HaproxyReconciler {
         if (last == null || !holds.isDue(ticks.nanos())) {
             return true;
         }
-        List<String> questions = new ArrayList<>(List.of("show info"));
-        holds.watched().forEach(backend -> questions.add("show servers state " + backend));
-        List<String> answers = socket.ask(questions.toArray(String[]::new));
-        if (WorkerInfo.parse(answers.getFirst()).pid() != last.worker().pid()
-                || holds.cameUp(rows(answers), ticks.nanos())) {
+        Optional<List<ServerState>> rows = socket.stateTables().rows(last.worker(), holds.watched());
+        if (rows.isEmpty() || holds.cameUp(rows.get(), ticks.nanos())) {
             return false;
         }
         socket.send(holds.renew(ticks.nanos()));
@@ -406,15 +395,6 @@ final class HaproxyReconciler {
     /** Returns true while a hand-written server is kept out, which takes renewals and which a reload would end. */
     boolean holdsServers() {
         return holds.any();
-    }
-
-    /** Parses the tables of states that follow the answer to {@code show info}. */
-    private static List<ServerState> rows(List<String> answers) throws UnreadableReplyException {
-        List<ServerState> rows = new ArrayList<>();
-        for (String answer : answers.subList(1, answers.size())) {
-            rows.addAll(ServerState.parse(answer));
-        }
-        return rows;
     }
 
     /** Ends the holds, the weights and the pauses of checks that nothing would end once Outrider has stopped. */

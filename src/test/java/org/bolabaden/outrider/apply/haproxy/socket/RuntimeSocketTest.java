@@ -3,7 +3,9 @@ package org.bolabaden.outrider.apply.haproxy.socket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -15,6 +17,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
@@ -89,18 +94,76 @@ class RuntimeSocketTest {
     }
 
     @Test
-    void oneThatDribblesIsGivenUpAtTheDeadlineToo() throws Exception {
-        try (ServerSocket server = listen()) {
-            Thread dribble = Thread.startVirtualThread(() -> answer(server, out -> {
-                while (true) {
-                    out.write('x');
-                    out.flush();
-                }
-            }));
-            RuntimeSocket socket = socketAt(server, 150);
+    void oneThatDribblesIsGivenUpAtTheDeadlineAndReadToItsEnd() throws Exception {
+        CompletableFuture<Void> givenUp = new CompletableFuture<>();
+        assertReadToItsEnd(
+                out -> {
+                    while (!givenUp.isDone()) {
+                        out.write('x');
+                        LockSupport.parkNanos(1_000_000);
+                    }
+                    out.write(new byte[16 << 20]);
+                },
+                server -> {
+                    assertThatThrownBy(() -> socketAt(server, 150).ask("show info"))
+                            .isInstanceOf(SocketTimeoutException.class);
+                    givenUp.complete(null);
+                });
+    }
 
-            assertThatThrownBy(() -> socket.ask("show info")).isInstanceOf(IOException.class);
-            dribble.join();
+    @Test
+    void anOversizedAnswerIsRefusedAndReadToItsEnd() throws Exception {
+        byte[] mebibyte = ("x".repeat(1023) + "\n").repeat(1024).getBytes(StandardCharsets.US_ASCII);
+        assertReadToItsEnd(
+                out -> {
+                    for (int i = 0; i < 64; i++) {
+                        out.write(mebibyte);
+                    }
+                },
+                server -> assertThatThrownBy(() -> socketAt(server, 10_000).ask("show info"))
+                        .hasMessageContaining("more than 32 MiB"));
+    }
+
+    private static void assertReadToItsEnd(Talk talk, Consumer<ServerSocket> asking) throws Exception {
+        try (ServerSocket server = listen()) {
+            CompletableFuture<Boolean> whole = new CompletableFuture<>();
+            Thread.startVirtualThread(() -> {
+                answer(server, out -> {
+                    talk.to(out);
+                    whole.complete(true);
+                });
+                whole.complete(false);
+            });
+
+            asking.accept(server);
+
+            assertThat(whole.get()).as("the whole answer was taken").isTrue();
+        }
+    }
+
+    @Test
+    void aLineThatIsNeverAnsweredDoesNotHoldUpLaterOnes() throws Exception {
+        try (ServerSocket server = listen()) {
+            assertThatThrownBy(() -> socketAt(server, 100).tables("show stat"))
+                    .isInstanceOf(SocketTimeoutException.class);
+            try (Socket _ = server.accept()) {
+                Thread.startVirtualThread(() -> {
+                    while (!server.isClosed()) {
+                        answerAfterTheLine(server, "row\n\n");
+                    }
+                });
+
+                assertThat(socketAt(server, 10_000).tables("show stat")).containsExactly(List.of("row"));
+            }
+        }
+    }
+
+    private static void answerAfterTheLine(ServerSocket server, String answer) {
+        try (Socket socket = server.accept()) {
+            new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII)).readLine();
+            socket.getOutputStream().write(answer.getBytes(StandardCharsets.US_ASCII));
+        } catch (IOException ended) {
+            // The test has closed the server.
         }
     }
 

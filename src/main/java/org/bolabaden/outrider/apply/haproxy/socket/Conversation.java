@@ -1,0 +1,146 @@
+package org.bolabaden.outrider.apply.haproxy.socket;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.SocketAddress;
+import java.net.SocketTimeoutException;
+import java.net.StandardProtocolFamily;
+import java.net.StandardSocketOptions;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+
+/** One line and its answer, on a connection of their own. Confined to the thread that asks. */
+final class Conversation {
+    // This size holds the statistics of 20,000 servers.
+    private static final int LARGEST_ANSWER = 32 << 20;
+    private static final int BYTES_PER_DEADLINE = 1 << 20;
+
+    // The wait for an answer goes in steps of this many nanoseconds. A step that takes more than twice as long shows
+    // that this process stood still, as in a full collection, and that time is not held against HAProxy.
+    private static final long LONGEST_WAIT = 100_000_000;
+
+    private final SocketKind kind;
+    private final String name;
+    private final Duration deadline;
+    private final ByteBuffer out;
+
+    Conversation(SocketKind kind, String name, Duration deadline, String line) {
+        this.kind = kind;
+        this.name = name;
+        this.deadline = deadline;
+        this.out = ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** Takes over a connection whose answer has not ended. */
+    @FunctionalInterface
+    interface Heir {
+        void finish(SocketChannel channel, ByteBuffer unsent);
+    }
+
+    /**
+     * Sends the line, and returns the answer as {@link ResponseLineBuffer#lines} does.
+     *
+     * @param heir gets the connection if this fails after HAProxy has got any of the line
+     */
+    List<String> hold(SocketAddress to, Heir heir) throws IOException {
+        SocketChannel channel = to instanceof UnixDomainSocketAddress
+                ? SocketChannel.open(StandardProtocolFamily.UNIX)
+                : SocketChannel.open().setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+        boolean ended = false;
+        try (Selector selector = Selector.open()) {
+            channel.configureBlocking(false);
+            int first = channel.connect(to) ? write(channel) : SelectionKey.OP_CONNECT;
+            List<String> answer = converse(channel.register(selector, first));
+            ended = true;
+            return answer;
+        } finally {
+            if (ended || out.position() == 0) {
+                channel.close();
+            } else {
+                heir.finish(channel, out);
+            }
+        }
+    }
+
+    /** Writes as much as the socket takes, and returns what to wait for next. */
+    private int write(SocketChannel channel) throws IOException {
+        channel.write(out);
+        if (out.hasRemaining()) {
+            return SelectionKey.OP_WRITE;
+        }
+        // The master keeps the connection open until we close our side.
+        if (kind == SocketKind.MASTER) {
+            channel.shutdownOutput();
+        }
+        return SelectionKey.OP_READ;
+    }
+
+    private List<String> converse(SelectionKey key) throws IOException {
+        SocketChannel channel = (SocketChannel) key.channel();
+        ResponseLineBuffer answer = new ResponseLineBuffer();
+        long waited = 0;
+        long lookedAt = System.nanoTime();
+        while (answer.size() <= LARGEST_ANSWER) {
+            // Each MiB received extends the deadline: a long table takes time, but a peer that only drips bytes gains
+            // nothing.
+            await(key.selector(), deadline.toNanos() * (1 + answer.size() / BYTES_PER_DEADLINE) - waited);
+            long now = System.nanoTime();
+            waited += Math.min(now - lookedAt, 2 * LONGEST_WAIT);
+            lookedAt = now;
+            if (key.selector().selectedKeys().isEmpty()) {
+                continue;
+            }
+            if (key.isConnectable() && channel.finishConnect()) {
+                key.interestOps(SelectionKey.OP_WRITE);
+            } else if (key.isWritable()) {
+                key.interestOps(write(channel));
+            } else if (key.isReadable() && channel.read(answer.room()) < 0) {
+                // HAProxy closes when it has answered the line.
+                return answer.lines();
+            }
+        }
+        throw new Oversized(name + " sent more than " + (LARGEST_ANSWER >> 20) + " MiB for one answer", answer.lines());
+    }
+
+    private void await(Selector selector, long leftNanos) throws IOException {
+        if (leftNanos <= 0) {
+            throw late(name, deadline);
+        }
+        selector.selectedKeys().clear();
+        selector.select(Math.ceilDiv(Math.min(leftNanos, LONGEST_WAIT), 1_000_000));
+        if (Thread.currentThread().isInterrupted()) {
+            throw interrupted(name);
+        }
+    }
+
+    static SocketTimeoutException late(String name, Duration deadline) {
+        return new SocketTimeoutException(name + " did not answer within " + deadline.toMillis() + " ms");
+    }
+
+    static InterruptedIOException interrupted(String name) {
+        return new InterruptedIOException("interrupted while waiting for " + name);
+    }
+
+    /** Thrown when an answer is too long to be kept. */
+    static final class Oversized extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private final transient List<String> beginning;
+
+        Oversized(String message, List<String> beginning) {
+            super(message);
+            this.beginning = beginning;
+        }
+
+        /** Returns the lines that came before the limit. */
+        List<String> beginning() {
+            return beginning;
+        }
+    }
+}

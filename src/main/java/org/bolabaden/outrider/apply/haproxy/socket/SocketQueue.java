@@ -1,0 +1,84 @@
+package org.bolabaden.outrider.apply.haproxy.socket;
+
+import java.net.SocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Decides when a line may go to one socket of HAProxy. Long tables go one at a time. While an answer is late, no line goes at all, so a
+ * stalled HAProxy collects no connections. The exception is one short question, the knock: HAProxy may never answer a line that met a
+ * reload, and an answer to the knock shows that it works again. Safe for use by several threads.
+ */
+final class SocketQueue {
+    // Several parts of the process have their own client of one socket.
+    private static final Map<List<Object>, SocketQueue> ALL = new ConcurrentHashMap<>();
+    // A knock can be lost too.
+    private static final Duration BETWEEN_KNOCKS = Duration.ofSeconds(10);
+    // An overtaken answer that pauses this long is no longer under way.
+    private static final Duration PAUSE = Duration.ofMillis(100);
+    // The master takes ten connections, and 3.0 keeps each one open that asks for a worker that has ended.
+    private static final int MAX_LOST = 2;
+
+    private final Lock longTable = new ReentrantLock(true);
+    private final List<LateAnswer> late = new ArrayList<>();
+    private final List<LateAnswer> knocks = new ArrayList<>();
+    private boolean knocking;
+
+    enum Turn {
+        GO,
+        KNOCK,
+        WAIT
+    }
+
+    static SocketQueue of(SocketKind kind, SocketAddress target) {
+        return ALL.computeIfAbsent(List.of(kind, target), _ -> new SocketQueue());
+    }
+
+    /** Returns the lock that a thread holds while it asks for a long table. */
+    Lock longTable() {
+        return longTable;
+    }
+
+    /** Tells a caller what to do. One that is told to knock calls {@link #knocked} afterwards. */
+    synchronized Turn turn(boolean isLong) {
+        if (knocks.removeIf(LateAnswer::hasEnded)) {
+            late.forEach(LateAnswer::overtake);
+        }
+        late.removeIf(LateAnswer::hasEnded);
+        if (late.stream().allMatch(LateAnswer::isOvertaken)) {
+            List<LateAnswer> lost =
+                    late.stream().filter(answer -> answer.isSilentFor(PAUSE)).toList();
+            lost.subList(0, Math.max(0, lost.size() - MAX_LOST)).forEach(LateAnswer::giveUp);
+            knocks.forEach(LateAnswer::overtake);
+            return isLong && lost.size() < late.size() ? Turn.WAIT : Turn.GO;
+        }
+        if (knocking || !knocks.stream().allMatch(knock -> knock.isSilentFor(BETWEEN_KNOCKS))) {
+            return Turn.WAIT;
+        }
+        // The answer to a knock is one piece, so a hang-up on it does no harm.
+        knocks.forEach(LateAnswer::giveUp);
+        knocks.clear();
+        knocking = true;
+        return Turn.KNOCK;
+    }
+
+    synchronized void knocked(boolean answered) {
+        knocking = false;
+        if (answered) {
+            late.forEach(LateAnswer::overtake);
+        }
+    }
+
+    synchronized void add(LateAnswer answer) {
+        late.add(answer);
+    }
+
+    synchronized void addKnock(LateAnswer answer) {
+        knocks.add(answer);
+    }
+}

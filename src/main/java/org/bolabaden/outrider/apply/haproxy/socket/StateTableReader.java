@@ -1,0 +1,140 @@
+package org.bolabaden.outrider.apply.haproxy.socket;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads {@code show servers state} in the pieces that {@link StateTableSizes} chooses. It learns the sizes from each full reading, so a
+ * small HAProxy costs one exchange. Safe for use by several threads.
+ */
+public final class StateTableReader {
+    // In "show stat", type 6 selects backends (2) and servers (4).
+    private static final String STATS = "show stat -1 6 -1";
+    private static final List<String> NO_BACKEND = List.of("Can't find backend.");
+    // Two workers may take turns for some 10 ms after a reload.
+    private static final int ATTEMPTS = 4;
+
+    private final RuntimeSocket socket;
+    private volatile @Nullable StateTableSizes known;
+    private volatile boolean outdated;
+
+    StateTableReader(RuntimeSocket socket) {
+        this.socket = socket;
+    }
+
+    /** Returns one worker's answers: {@code show info}, the states of all servers, and the statistics of backends and servers. */
+    List<List<String>> all() throws IOException {
+        try {
+            for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+                StateTableSizes last = known;
+                Optional<List<List<String>>> answers = all(last == null || outdated ? survey() : last);
+                if (answers.isPresent()) {
+                    return answers.get();
+                }
+                outdated = true;
+            }
+            throw new IOException("HAProxy at " + socket + " was reloaded during each of " + ATTEMPTS + " readings");
+        } catch (IOException failed) {
+            // The HAProxy that answers next may have other servers.
+            outdated = true;
+            throw failed;
+        }
+    }
+
+    private Optional<List<List<String>>> all(StateTableSizes sizes) throws IOException {
+        boolean atOnce = sizes.fitsBuffer();
+        Optional<List<List<String>>> read = atOnce
+                ? Optional.of(socket.tables(StateTableSizes.INFO, StateTableSizes.STATE, STATS))
+                : inPieces(sizes, sizes.bytes().keySet(), List.of(STATS));
+        if (read.isEmpty()) {
+            return read;
+        }
+        List<List<String>> answers = read.get();
+        StateTableSizes now = StateTableSizes.measured(worker(answers), answers.get(1), answers.getLast());
+        boolean complete = now.worker().continues(sizes.worker())
+                && sizes.bytes().keySet().containsAll(now.bytes().keySet());
+        if (!atOnce && !complete) {
+            return Optional.empty();
+        }
+        known = now;
+        return read;
+    }
+
+    /**
+     * Returns the present states of these backends' servers; empty if another worker answers.
+     *
+     * @throws IOException if HAProxy does not answer in time
+     */
+    public Optional<List<ServerState>> rows(WorkerInfo expected, Collection<String> backends) throws IOException {
+        Optional<List<List<String>>> answers = of(backends, List.of());
+        if (answers.isEmpty() || worker(answers.get()).pid() != expected.pid()) {
+            return Optional.empty();
+        }
+        List<String> states = answers.get().get(1);
+        return Optional.of(states.isEmpty() ? List.of() : ServerState.parse(states));
+    }
+
+    /** Returns the answers to {@code show info}, for these backends' states, and to the further questions; empty after a reload. */
+    Optional<List<List<String>>> of(Collection<String> backends, List<String> further) throws IOException {
+        StateTableSizes last = known;
+        return inPieces(last == null ? survey() : last, backends, further);
+    }
+
+    private StateTableSizes survey() throws IOException {
+        List<List<String>> answers = socket.tables(StateTableSizes.INFO, STATS, "show backend");
+        StateTableSizes sizes = StateTableSizes.estimated(worker(answers), answers.getLast(), answers.get(1));
+        known = sizes;
+        outdated = false;
+        return sizes;
+    }
+
+    private Optional<List<List<String>>> inPieces(
+            StateTableSizes sizes, Collection<String> backends, List<String> further) throws IOException {
+        List<StateTableSizes.Line> lines = sizes.lines(backends);
+        List<String> states = new ArrayList<>();
+        List<List<String>> result = new ArrayList<>();
+        for (int at = 0; at < lines.size(); at++) {
+            List<String> questions = lines.get(at).questions();
+            List<List<String>> answers = ask(lines.get(at), at == lines.size() - 1 ? further : List.of());
+            if (at == 0) {
+                result.addAll(List.of(answers.getFirst(), states));
+            } else if (!worker(answers).continues(worker(result))) {
+                return Optional.empty();
+            }
+            for (int i = 0; i < questions.size(); i++) {
+                if (questions.get(i).startsWith(StateTableSizes.STATE)) {
+                    append(answers.get(i), states);
+                }
+            }
+            result.addAll(answers.subList(questions.size(), answers.size()));
+        }
+        return states.isEmpty() && !backends.isEmpty() ? Optional.empty() : Optional.of(result);
+    }
+
+    private List<List<String>> ask(StateTableSizes.Line line, List<String> further) throws IOException {
+        List<String> questions = new ArrayList<>(line.questions());
+        questions.addAll(further);
+        String[] all = questions.toArray(String[]::new);
+        // The reading that proves a failover is short, and does not wait for a long one.
+        return line.isLong() || further.contains(STATS) ? socket.tables(all) : socket.shortTables(all);
+    }
+
+    /** Adds a backend's rows to the table, which gets the header of its first piece. */
+    private static void append(List<String> piece, List<String> states) throws UnreadableReplyException {
+        if (piece.equals(NO_BACKEND)) {
+            return;
+        }
+        if (piece.size() < StateTableSizes.HEADER_LINES) {
+            throw new UnreadableReplyException("a table of '" + StateTableSizes.STATE + "'", String.join("\n", piece));
+        }
+        states.addAll(piece.subList(states.isEmpty() ? 0 : StateTableSizes.HEADER_LINES, piece.size()));
+    }
+
+    private static WorkerInfo worker(List<List<String>> answers) throws UnreadableReplyException {
+        return WorkerInfo.parse(String.join("\n", answers.getFirst()));
+    }
+}
