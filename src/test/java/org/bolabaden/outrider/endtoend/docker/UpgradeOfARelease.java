@@ -26,7 +26,7 @@ class UpgradeOfARelease {
             """;
 
     @ParameterizedTest
-    @ValueSource(strings = {"a80d493", "633e50a", "a2d4c0e", "0946195"})
+    @ValueSource(strings = {"19d3e08", "a80d493", "633e50a", "a2d4c0e", "0946195"})
     void oneCommandUpgradesAFleetWhoseSitesHaveOneCopyAndFreesItFromTheCheckout(String release) throws IOException {
         try (VisitedFleet fleet = new VisitedFleet()) {
             fleet.checkout().goBackTo(release);
