@@ -31,6 +31,7 @@ import org.bolabaden.outrider.health.weights.PoolWeightAdjustments;
  * @param primaries the primary of each service that has one; a missing primary counts as unknown
  * @param drains the drains in force, from all nodes
  * @param outliers the ejections and weights that clients' results call for
+ * @param leftToHaproxy the services whose failed servers only HAProxy's own health check takes out
  * @param before the state that the last plan left
  * @param now when the plan is made
  */
@@ -41,6 +42,7 @@ public record PlanInput(
         Map<ServiceName, Primary> primaries,
         Drains drains,
         OutlierDetectionResult outliers,
+        Set<ServiceName> leftToHaproxy,
         PlannerCarryOverState before,
         Instant now) {
     private static final Primary NOT_ASKED =
@@ -69,7 +71,15 @@ public record PlanInput(
         Map<BackendId, BackendHealthForPlanning> held = new HashMap<>();
         verdicts.forEach((id, verdict) -> held.put(id, BackendHealthForPlanning.of(verdict)));
         return new PlanInput(
-                registry, rules, held, primaries, drains, OutlierDetectionResult.NONE, PlannerCarryOverState.NONE, now);
+                registry,
+                rules,
+                held,
+                primaries,
+                drains,
+                OutlierDetectionResult.NONE,
+                Set.of(),
+                PlannerCarryOverState.NONE,
+                now);
     }
 
     Optional<BackendHealthForPlanning> held(Backend backend) {

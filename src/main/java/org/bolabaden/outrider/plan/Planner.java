@@ -46,6 +46,7 @@ public final class Planner {
      * @param drained returns the drains in force, after ending those that have expired
      * @param overdue reports deferred events that are due, and returns when to look again; empty if only after a change
      * @param outliers the changes that outlier detection asks for
+     * @param leftToHaproxy the services whose failed servers only HAProxy's own health check takes out
      */
     public record Sources(
             LongSupplier nextPlan,
@@ -54,7 +55,8 @@ public final class Planner {
             Supplier<Map<ServiceName, Primary>> primaries,
             Function<Instant, Drains> drained,
             Function<Instant, Optional<Instant>> overdue,
-            Supplier<OutlierDetectionResult> outliers) {}
+            Supplier<OutlierDetectionResult> outliers,
+            Supplier<Set<ServiceName>> leftToHaproxy) {}
 
     /**
      * The registry and settings in force, with the rest of the routing decision that made them.
@@ -101,6 +103,7 @@ public final class Planner {
                         known.primaries().get(),
                         drains,
                         outliers,
+                        known.leftToHaproxy().get(),
                         memory,
                         now),
                 pools);

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.plan;
 
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
@@ -68,7 +69,13 @@ record ServerPlanFactory(ServerStateRuleInput server, ServerStateRule rule) {
     }
 
     private String finding() {
-        return server.word() + ": " + server.evidence();
+        PoolAvailability pool = server.pool();
+        boolean watched = pool.input().leftToHaproxy().contains(pool.service().name())
+                && !server.isUnchecked()
+                && !server.isEjected()
+                && !server.is(BackendVerdict::repeatsHaproxy);
+        return server.word() + ": " + server.evidence()
+                + (watched ? "; Outrider leaves it to HAProxy to take it out" : "");
     }
 
     private String place() {

@@ -60,12 +60,13 @@ record ServicePlanResult(
                 || !service.maintenance().isEmpty()) {
             return Optional.empty();
         }
-        List<Object> inputs = new ArrayList<>(6 + 4 * service.backends().size());
+        List<Object> inputs = new ArrayList<>(7 + 4 * service.backends().size());
         inputs.add(service);
         inputs.add(input.shares(service));
         inputs.add(input.outliers().sharedLately().contains(service.name()));
         inputs.add(input.outliers().byLoad().contains(service.name()));
         inputs.add(input.outliers().countedApart().contains(service.name()));
+        inputs.add(input.leftToHaproxy().contains(service.name()));
         inputs.add(input.before().panic().contains(service.name()));
         for (Backend backend : service.backends()) {
             Optional<BackendHealthForPlanning> held = input.held(backend);

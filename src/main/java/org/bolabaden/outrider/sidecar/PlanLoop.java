@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
@@ -45,7 +46,10 @@ final class PlanLoop {
                         stages.primaries()::primaries,
                         stages.drains()::settle,
                         stages.healthEvents()::settle,
-                        stages.outliers()::outliers),
+                        stages.outliers()::outliers,
+                        () -> stages.haproxy()
+                                .map(HaproxySyncStage::leftToHaproxy)
+                                .orElse(Set.of())),
                 InstantSource.system());
     }
 

@@ -295,7 +295,9 @@ class SidecarWiring {
     private Optional<Stage> following(
             CommonComponentDependencies context, HaproxyBackendDiscovery source, HaproxyHealthFeedback feedback) {
         HaproxyDiscoveryStage.Followers followers = new HaproxyDiscoveryStage.Followers(
-                found -> running.followHaproxy(() -> feedback.adopt(found)), checks::reported);
+                found -> running.followHaproxy(() -> feedback.adopt(found)),
+                checks::reported,
+                stages.planner()::replan);
         return stages.haproxy()
                 .filter(_ -> context.settings().templates().stream()
                         .noneMatch(one -> one.kind().startsWith("builtin:haproxy")))

@@ -6,6 +6,7 @@ import static org.bolabaden.outrider.plan.Situation.judged;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.TestBackends;
@@ -39,6 +40,7 @@ class ActivePassiveRuleTest {
                 Map.of(),
                 Drains.NONE,
                 OutlierDetectionResult.NONE,
+                Set.of(),
                 PlannerCarryOverState.NONE,
                 Situation.NOW);
         return Planner.plan(1, input).plan().services().get(ledger.name()).servers();

@@ -6,6 +6,7 @@ import static org.bolabaden.outrider.plan.Situation.judged;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Service;
@@ -38,6 +39,7 @@ class PassedOverTest {
                 Map.of(),
                 drains,
                 OutlierDetectionResult.NONE,
+                Set.of(),
                 PlannerCarryOverState.NONE,
                 NOW);
         return Planner.plan(1, input)

@@ -252,6 +252,7 @@ public final class Situation {
                 primaries,
                 drains,
                 new OutlierDetectionResult(ejected, shares, Set.of(), Set.of(), Set.of()),
+                Set.of(),
                 before,
                 now);
     }

@@ -155,7 +155,8 @@ public final class SimulatedSidecar {
                         machine::primaries,
                         drains::settle,
                         reports::settle,
-                        () -> OutlierDetectionResult.NONE),
+                        () -> OutlierDetectionResult.NONE,
+                        Set::of),
                 machine.clock());
         pace = new RenderSchedule(machine.nanos(), RenderSchedule.NEVER, RenderSchedule.NEVER, false, true);
         applying = new SimulatedLoop(machine, this::applyTurn);

@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.desired.AllowedActions;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.sessions.BackendSessionCounter;
@@ -35,12 +37,14 @@ import org.bolabaden.outrider.apply.haproxy.traffic.HaproxyRequestCounter;
 import org.bolabaden.outrider.apply.haproxy.traffic.PassiveChecks;
 import org.bolabaden.outrider.apply.haproxy.traffic.TrafficCountersListener;
 import org.bolabaden.outrider.apply.haproxy.traffic.TrafficMetrics;
+import org.bolabaden.outrider.config.registry.BackendAction;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.Plan;
@@ -206,9 +210,21 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
 
     /** Returns how HAProxy's configuration spreads the service's requests. */
     public PoolBalancingConfig balancing(Service service) {
-        return applier.comparison()
-                .map(last -> BalancingConfigReader.of(service, last))
-                .orElse(PoolBalancingConfig.BY_REGISTRY);
+        return BalancingConfigReader.of(
+                service, applier.comparison(), Optional.ofNullable(actions().get(service.name())));
+    }
+
+    /** Returns what each service's hand-written backend allows. */
+    public Map<ServiceName, AllowedActions> actions() {
+        return applier.actions();
+    }
+
+    /** Returns the services whose failed servers only HAProxy's own health check takes out. */
+    public Set<ServiceName> leftToHaproxy() {
+        return actions().entrySet().stream()
+                .filter(service -> !service.getValue().allows(BackendAction.MARK_DOWN))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     /** Returns which backends get new sessions from HAProxy. */

@@ -115,6 +115,7 @@ public final class ExplainRoutingCommand extends JsonOutputBaseCommand {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 BackendTrafficDetails.Source.NOTHING);
     }
 
@@ -124,6 +125,7 @@ public final class ExplainRoutingCommand extends JsonOutputBaseCommand {
                 + (service.serving().isEmpty() ? terminal.bad(StatusTable.down(service)) : " is served by"));
         StatusTable.printNotes(terminal, service.panic(), service.muted());
         service.discovered().ifPresent(route -> out.println(terminal.faint("  " + DiscoveredRouteText.origin(route))));
+        service.actions().ifPresent(actions -> out.println("  Actions in HAProxy: " + actions.summary()));
         for (ServiceJson.Backend backend : service.backends()) {
             String line = "%s %-40s %-6s weight %3d  on %s: %s"
                     .formatted(

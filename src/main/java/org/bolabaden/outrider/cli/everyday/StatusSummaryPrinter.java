@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.terminal.AlternateScreen;
 import org.bolabaden.outrider.cli.terminal.Terminal;
@@ -21,6 +22,7 @@ import org.bolabaden.outrider.support.cause.Cause;
  * are healthy.
  */
 record StatusSummaryPrinter(StatusJson.Status status, List<Service> services) {
+    private static final int MAX_ACTIONS = 50;
     private static final String ALL = "'outrider status --all'";
 
     /** Prints the status to a pipe or a file. Lines are not wrapped, so that they can be searched. */
@@ -28,6 +30,7 @@ record StatusSummaryPrinter(StatusJson.Status status, List<Service> services) {
         StatusTable table = new StatusTable(status, services);
         table.printHead(terminal, StatusTable.MAX_CAUSES);
         printWell(terminal);
+        table.printActions(terminal, MAX_ACTIONS);
         table.printNotes(terminal);
     }
 
@@ -51,10 +54,20 @@ record StatusSummaryPrinter(StatusJson.Status status, List<Service> services) {
         }
         lines.addAll(well);
         List<String> notes = terminal.wrapped(table::printNotes, size.columns());
-        if (lines.size() + notes.size() < size.lines()) {
-            lines.addAll(notes);
+        if (lines.size() + notes.size() >= size.lines()) {
+            return lines;
         }
+        lines.addAll(actions(table, terminal, size.columns(), size.lines() - 1 - lines.size() - notes.size()));
+        lines.addAll(notes);
         return lines;
+    }
+
+    private static List<String> actions(StatusTable table, Terminal terminal, int columns, int room) {
+        return IntStream.iterate(Math.min(room, MAX_ACTIONS), max -> max >= 0, max -> max - 1)
+                .mapToObj(max -> terminal.wrapped(into -> table.printActions(into, max), columns))
+                .filter(lines -> lines.size() <= room)
+                .findFirst()
+                .orElse(List.of());
     }
 
     private static Consumer<Terminal> head(StatusTable table, int causes) {

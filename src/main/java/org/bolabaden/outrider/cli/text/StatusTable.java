@@ -57,6 +57,7 @@ public final class StatusTable {
 
     public void print(Terminal terminal) {
         printWithoutNotes(terminal);
+        printActions(terminal, Integer.MAX_VALUE);
         printNotes(terminal);
     }
 
@@ -71,6 +72,29 @@ public final class StatusTable {
         if (!services.isEmpty()) {
             terminal.say("");
             printServices(terminal);
+        }
+    }
+
+    /** Prints what Outrider does to at most that many hand-written backends, those with the fewest actions first. */
+    public void printActions(Terminal terminal, int max) {
+        List<Service> handWritten = services.stream()
+                .filter(service -> service.actions().isPresent())
+                .sorted(Comparator.comparingInt(
+                        service -> service.actions().orElseThrow().allowed().size()))
+                .toList();
+        if (handWritten.isEmpty()) {
+            return;
+        }
+        terminal.say(
+                status.haproxy().observed().orElse(false)
+                        ? "Actions in HAProxy, if this were no dry run:"
+                        : "Actions in HAProxy:");
+        handWritten.stream()
+                .limit(max)
+                .forEach(service -> terminal.say("  " + service.name() + ": "
+                        + service.actions().orElseThrow().summary()));
+        if (handWritten.size() > max) {
+            terminal.say(terminal.faint("  and " + (handWritten.size() - max) + " more in 'outrider status --all'"));
         }
     }
 

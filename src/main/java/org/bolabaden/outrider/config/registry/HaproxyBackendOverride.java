@@ -15,7 +15,13 @@ public record HaproxyBackendOverride(
         Optional<HealthCheckDefinition> check,
         Optional<PrimaryDetectionMethod> primary,
         Optional<Boolean> standbys,
-        List<MaintenanceWindow> maintenance) {
-    public static final HaproxyBackendOverride NONE =
-            new HaproxyBackendOverride(false, Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+        List<MaintenanceWindow> maintenance,
+        ActionChoices actions) {
+    public static final HaproxyBackendOverride NONE = new HaproxyBackendOverride(
+            false, Optional.empty(), Optional.empty(), Optional.empty(), List.of(), ActionChoices.NONE);
+
+    /** Returns this entry with the defaults of services.yaml filled in. */
+    public HaproxyBackendOverride inheriting(ActionChoices defaults) {
+        return new HaproxyBackendOverride(ignored, check, primary, standbys, maintenance, defaults.under(actions));
+    }
 }

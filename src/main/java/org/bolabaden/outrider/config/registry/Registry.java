@@ -20,6 +20,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  * @param discovery the rules for services that are discovered in container labels
  * @param forwarding what this node's proxies need for discovered routes; it does not come from the files
  * @param entries what the files add to the backends of a followed HAProxy, by the service's name in lower case
+ * @param defaultActions what {@code defaults.actions} says
  */
 public record Registry(
         String version,
@@ -28,7 +29,8 @@ public record Registry(
         boolean allowShrink,
         DiscoveryRules discovery,
         NodeForwardingConfig forwarding,
-        Map<String, HaproxyBackendOverride> entries) {
+        Map<String, HaproxyBackendOverride> entries,
+        ActionChoices defaultActions) {
     /** The registry before the first file has been read. */
     public static final Registry EMPTY = new Registry("none", Map.of(), Map.of(), false);
 
@@ -45,7 +47,7 @@ public record Registry(
             boolean allowShrink,
             DiscoveryRules discovery,
             NodeForwardingConfig forwarding) {
-        this(version, nodes, services, allowShrink, discovery, forwarding, Map.of());
+        this(version, nodes, services, allowShrink, discovery, forwarding, Map.of(), ActionChoices.NONE);
     }
 
     /** Creates a registry with the default rules for discovery. */
@@ -60,12 +62,13 @@ public record Registry(
      * @param mark identifies the added services, and becomes part of the version
      */
     public Registry with(Map<ServiceName, Service> all, String mark) {
-        return new Registry(version + "+" + mark, nodes, all, allowShrink, discovery, forwarding, entries);
+        return new Registry(
+                version + "+" + mark, nodes, all, allowShrink, discovery, forwarding, entries, defaultActions);
     }
 
     /** Returns this registry with the forwarding settings that this node's proxies need for discovered routes. */
     public Registry with(NodeForwardingConfig other) {
-        return new Registry(version, nodes, services, allowShrink, discovery, other, entries);
+        return new Registry(version, nodes, services, allowShrink, discovery, other, entries, defaultActions);
     }
 
     /** Returns whether the registry has discovered services, which its files do not name. */

@@ -34,6 +34,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  * @param turn the copy that the fleet has chosen; empty for a pool, and where this node's checks choose
  * @param namesBalance whether services.yaml asks for the balance, and does not leave it at its default
  * @param standbys whether the check chooses the backends by their role; empty if no file says so
+ * @param actions what services.yaml switches on or off for a backend of a hand-written haproxy.cfg
  */
 public record Service(
         ServiceName name,
@@ -54,7 +55,8 @@ public record Service(
         ReplicaTrafficPolicy copies,
         Optional<ElectedActiveReplica> turn,
         boolean namesBalance,
-        Optional<Boolean> standbys) {
+        Optional<Boolean> standbys,
+        ActionChoices actions) {
 
     public Service {
         ownBinds = List.copyOf(ownBinds);
@@ -101,7 +103,8 @@ public record Service(
                 route.map(DiscoveredRoute::copies).orElse(ReplicaTrafficPolicy.UNSAID),
                 Optional.empty(),
                 false,
-                Optional.empty());
+                Optional.empty(),
+                ActionChoices.NONE);
     }
 
     /** Creates a service for containers on several nodes, with nothing but their addresses. */
@@ -140,7 +143,8 @@ public record Service(
                 copies,
                 Optional.empty(),
                 false,
-                Optional.empty());
+                Optional.empty(),
+                ActionChoices.NONE);
     }
 
     /** Creates the service for a backend of a followed HAProxy. Its hosts and ports are haproxy.cfg's business. */
@@ -170,7 +174,8 @@ public record Service(
                 ReplicaTrafficPolicy.UNSAID,
                 Optional.empty(),
                 false,
-                standbys);
+                standbys,
+                entry.actions());
     }
 
     /** Returns true if the service comes from a followed HAProxy. */
@@ -256,7 +261,8 @@ public record Service(
                 copies,
                 turn,
                 namesBalance,
-                standbys);
+                standbys,
+                actions);
     }
 
     /** Returns this service with another choice among its copies. */
@@ -280,7 +286,8 @@ public record Service(
                 word,
                 chosen,
                 namesBalance,
-                standbys);
+                standbys,
+                actions);
     }
 
     /** Returns true if every node accepts the service's port at all its addresses. */

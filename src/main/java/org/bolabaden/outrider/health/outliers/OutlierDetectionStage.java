@@ -267,6 +267,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
             watch.take(asked.join());
             asking.keySet().remove(service);
         }
+        watch.allow(inputs.balancing().apply(twins.service()).ejections());
         watch.judge(twins, now);
         if (watch.wantsFrontPages() && !asking.containsKey(service)) {
             asking.put(service, FrontPageProbeResults.ask(twins, inputs.prober(), now));

@@ -12,6 +12,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.outliers.OutlierState.Ejection;
 import org.bolabaden.outrider.health.outliers.OutlierState.Trial;
+import org.bolabaden.outrider.health.weights.PoolBalancingConfig.Ejections;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +67,7 @@ final class OutlierDetector {
     private Instant nextTrial = Instant.MIN;
     private Instant middlewareSuspectUntil = Instant.MIN;
     private Instant apartUntil = Instant.MIN;
+    private Ejections allowed = Ejections.ALL;
     private boolean wantsFrontPages;
     private Optional<SiteWideErrorRate> failing = Optional.empty();
 
@@ -79,6 +81,11 @@ final class OutlierDetector {
         if (!pages.prompt().isEmpty() || now.isAfter(pages.asked().plus(BETWEEN_VAIN_COMPARISONS))) {
             middlewareSuspectUntil = now.plus(AFTER_MIDDLEWARE_FAILURE);
         }
+    }
+
+    /** Sets on what evidence a backend may be ejected from now on. Failures are still measured. */
+    void allow(Ejections ejections) {
+        allowed = ejections;
     }
 
     void take(FrontPageProbeResults answers) {
@@ -113,6 +120,7 @@ final class OutlierDetector {
             apartUntil = now.plus(COUNTED_APART);
         }
         wantsFrontPages = suspicious
+                && allowed != Ejections.NONE
                 && FrontPageProbeResults.canCompare(twins)
                 && (blocked || hasNewFailures(twins))
                 && now.isAfter(pages.asked().plus(BETWEEN_FRONT_PAGES));
@@ -152,6 +160,10 @@ final class OutlierDetector {
         lastDown.values().removeIf(time -> now.isAfter(time.plus(SETTLING)));
         recent.forget(now, lastDown.keySet());
         suspicions.keySet().retainAll(up);
+        if (allowed == Ejections.NONE) {
+            suspicions.clear();
+            pages = FrontPageProbeResults.NOT_ASKED;
+        }
         if (suspicions.keySet().containsAll(up)) {
             // If all backends that are up are suspected, none does better than the others, so the suspicions are
             // dropped.
@@ -164,7 +176,7 @@ final class OutlierDetector {
         Set<BackendId> trusted = new HashSet<>(twins.ids());
         trusted.removeAll(suspicions.keySet());
         trusted.remove(backend.id());
-        boolean shares = twins.sharesRequests(backend, trusted);
+        boolean shares = allowed == Ejections.ALL && twins.sharesRequests(backend, trusted);
         return switch (before) {
             case null ->
                 byFrontPage(backend.id(), 0, trusted, now)

@@ -259,7 +259,7 @@ final class PoolWeightTracker {
                         .map(OutlierState::evidence),
                 outcomes.answered(),
                 leftToChecks ? 0 : outcomes.failed(),
-                facts.balancing().dedicated().contains(id) ? ResponseTimes.NONE : outcomes.times(),
+                outcomes.times(),
                 Math.max(
                         0, facts.haproxy().getOrDefault(id, ResponseCounts.NONE).waiting()));
     }

@@ -60,6 +60,7 @@ public final class EventNames {
             "front_door_fault",
             "front_door_recovered",
             "haproxy_applier_fault",
+            "haproxy_backend_actions",
             "haproxy_backend_missing",
             "haproxy_change_withheld",
             "haproxy_check_agrees",

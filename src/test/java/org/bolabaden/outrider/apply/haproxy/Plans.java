@@ -11,11 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.ActionChoices;
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendAction;
 import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
+import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
+import org.bolabaden.outrider.config.registry.routes.ReplicaTrafficPolicy;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.Percent;
@@ -41,6 +47,7 @@ public final class Plans {
     private final Map<ServiceName, List<ServerPlan>> services = new LinkedHashMap<>();
     private final Set<ServiceName> exclusive = new HashSet<>();
     private ServicesYamlSection section = ServicesYamlSection.TCP;
+    private ActionChoices choices = ActionChoices.NONE;
     private ServiceName service;
 
     public static Plans service(String name) {
@@ -56,6 +63,27 @@ public final class Plans {
     /** Of this service one server may have sessions at the most. */
     public Plans exclusive() {
         exclusive.add(service);
+        return this;
+    }
+
+    /** Switches these actions on, as {@code actions} in services.yaml does. */
+    public Plans optIn(BackendAction... actions) {
+        choices = new ActionChoices(Stream.of(actions).collect(Collectors.toMap(action -> action, _ -> true)));
+        return this;
+    }
+
+    public Plans ejected(String host, int port) {
+        services.get(service)
+                .add(new ServerPlan(
+                        backend(host, port, Optional.empty()),
+                        Admin.MAINT,
+                        Weight.ZERO,
+                        Role.ACTIVE,
+                        Optional.empty(),
+                        ServerStateRule.EJECTED,
+                        "test",
+                        ServerStateChangeOptions.of(Order.RESERVE),
+                        Optional.empty()));
         return this;
     }
 
@@ -194,6 +222,12 @@ public final class Plans {
                 Optional.empty(),
                 List.of(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Site.PLAIN,
+                ReplicaTrafficPolicy.UNSAID,
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                choices);
     }
 }

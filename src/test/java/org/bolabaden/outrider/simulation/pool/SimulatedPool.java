@@ -88,7 +88,8 @@ final class SimulatedPool {
                         Map::of,
                         _ -> drains,
                         _ -> Optional.empty(),
-                        outliers.stage()::outliers),
+                        outliers.stage()::outliers,
+                        Set::of),
                 clock);
         replan();
         clock.every(READING, this::read);

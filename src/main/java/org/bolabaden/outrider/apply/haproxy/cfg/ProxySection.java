@@ -15,12 +15,18 @@ import org.bolabaden.outrider.apply.haproxy.files.HandWrittenConfigSections;
  * @param lines its lines, preceded by those of its {@code defaults}
  */
 public record ProxySection(String kind, String name, int number, List<Line> lines) {
+    private static final List<String> UNSEEN_DEFAULTS = List.of("defaults of another file");
     private static final Pattern HAS_DEFAULTS = Pattern.compile("frontend|backend|listen");
     private static final Pattern TWO_WORDS = Pattern.compile("no|option|timeout|stats|stick|(http|tcp)-.*");
     private static final Pattern ESCAPED = Pattern.compile("\\\\(x\\p{XDigit}{2}|t)");
 
     /** One line of a haproxy.cfg as words, without quotes and comment. */
     public record Line(int number, List<String> words) {
+        /** Returns true for the line that stands for the defaults of another file. */
+        boolean isUnseenDefaults() {
+            return words.equals(UNSEEN_DEFAULTS);
+        }
+
         public String word(int at) {
             return at >= 0 && at < words.size() ? words.get(at) : "";
         }
@@ -93,7 +99,7 @@ public record ProxySection(String kind, String name, int number, List<Line> line
         if (proxy || (kind.equals("defaults") && head.words.contains("from"))) {
             // A defaults section in another file may have any rule, so it is represented by a line that counts as
             // unknown.
-            Line unseen = new Line(head.number, List.of("defaults of another file"));
+            Line unseen = new Line(head.number, UNSEEN_DEFAULTS);
             lines.addAll(defaults.getOrDefault(head.after("from"), List.of(unseen)));
         }
         if (proxy && head.words.size() > 2 && !head.word(2).equals("from")) {

@@ -15,9 +15,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerOptions;
  * @param servers in the file's order
  * @param defaults the options that {@code default-server} gives to a server written after them
  * @param conditional whether some of these lines stand between {@code .if} and {@code .endif}
- * @param targets what its {@code use-server} rules name
  */
-public record BackendServerLines(List<Line> servers, List<String> defaults, boolean conditional, List<String> targets) {
+public record BackendServerLines(List<Line> servers, List<String> defaults, boolean conditional) {
 
     // The built-in templates write a server twice if a start of HAProxy needs another line than a reload.
     private static final Pattern AT_A_RELOAD =
@@ -76,15 +75,12 @@ public record BackendServerLines(List<Line> servers, List<String> defaults, bool
     private static BackendServerLines read(List<String> lines, List<String> inherited, int conditions) {
         List<String> defaults = inherited;
         List<Line> servers = new ArrayList<>();
-        List<String> targets = new ArrayList<>();
+
         boolean conditional = false;
         int depth = conditions;
         for (String line : lines) {
             depth += condition(line);
             List<String> words = ConfigLineTokenizer.of(line);
-            if (words.size() > 1 && words.getFirst().equals("use-server")) {
-                targets.add(words.get(1));
-            }
             int options =
                     switch (words.isEmpty() ? "" : words.getFirst()) {
                         case "default-server" -> 1;
@@ -103,18 +99,12 @@ public record BackendServerLines(List<Line> servers, List<String> defaults, bool
                 }
             }
         }
-        return new BackendServerLines(servers, defaults, conditional, targets);
+        return new BackendServerLines(servers, defaults, conditional);
     }
 
     private static int condition(String line) {
         String bare = line.strip();
         return bare.startsWith(".if") ? 1 : bare.startsWith(".endif") ? -1 : 0;
-    }
-
-    /** Returns true if {@code use-server} may choose the server: by its name, an expression or a variable. */
-    public boolean dedicates(String server) {
-        return targets.stream()
-                .anyMatch(target -> target.equals(server) || target.contains("%") || target.contains("$"));
     }
 
     /** Returns true if the file has a line for the server of this name. */

@@ -17,9 +17,11 @@ import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendAction;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
@@ -27,6 +29,7 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
+import org.bolabaden.outrider.plan.ServerStateRule;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.jspecify.annotations.Nullable;
 
@@ -48,15 +51,17 @@ public record DesiredState(List<Pool> pools) {
      * @param exclusive whether at most one server may have sessions
      * @param handWritten whether the user wrote the backend by hand, so that HAProxy's own check has the last word
      * @param unlisted the weights of a hand-written backend's other servers, which keep their shares when the pool is scaled
+     * @param actions what the backend allows; empty if Outrider renders it, or was told to follow its primary
      */
     public record Pool(
             List<Server> servers,
             List<ServerRef> surplus,
             boolean exclusive,
             boolean handWritten,
-            Map<ServerRef, Weight> unlisted) {
+            Map<ServerRef, Weight> unlisted,
+            Optional<AllowedActions> actions) {
         public Pool(List<Server> servers, List<ServerRef> surplus, boolean exclusive, boolean handWritten) {
-            this(servers, surplus, exclusive, handWritten, Map.of());
+            this(servers, surplus, exclusive, handWritten, Map.of(), Optional.empty());
         }
 
         public Pool {
@@ -130,7 +135,6 @@ public record DesiredState(List<Pool> pools) {
      * Translates the plan for this HAProxy.
      *
      * @param backups tells which of HAProxy's servers stand by for the others
-     * @param foreignWeights the servers whose weights an operator or an agent has set
      * @param checks tells what HAProxy's own checks ask
      */
     public static DesiredState of(
@@ -138,7 +142,7 @@ public record DesiredState(List<Pool> pools) {
             ServiceToHaproxyMapping binding,
             ActualState actual,
             Predicate<ServerRef> backups,
-            Set<ServerRef> foreignWeights,
+            RuntimeFacts facts,
             HealthCheckTypeDetector checks,
             UserHaproxyConfig userFiles) {
         Map<String, List<ServerState>> members = actual.byBackend();
@@ -146,7 +150,8 @@ public record DesiredState(List<Pool> pools) {
                 binding,
                 actual,
                 backups,
-                foreignWeights,
+                facts.foreignWeights(),
+                new ActionPolicy(actual, userFiles.settings(), facts),
                 checks,
                 userFiles,
                 binding.surplus(actual),
@@ -156,6 +161,15 @@ public record DesiredState(List<Pool> pools) {
                 .filter(pool -> !pool.handWritten() || !pool.servers().isEmpty())
                 .map(pool -> LastServerGuard.kept(pool, actual, members))
                 .toList());
+    }
+
+    /** Returns what each service's hand-written backend allows. */
+    public Map<ServiceName, AllowedActions> actions() {
+        Map<ServiceName, AllowedActions> actions = new HashMap<>();
+        pools.forEach(pool -> pool.actions()
+                .ifPresent(allowed ->
+                        actions.put(pool.servers().getFirst().backend().service(), allowed)));
+        return actions;
     }
 
     /** All servers, by their name in HAProxy. */
@@ -171,6 +185,7 @@ public record DesiredState(List<Pool> pools) {
             ActualState actual,
             Predicate<ServerRef> backups,
             Set<ServerRef> foreignWeights,
+            ActionPolicy policy,
             HealthCheckTypeDetector checks,
             UserHaproxyConfig userFiles,
             Map<String, List<ServerRef>> surplus,
@@ -218,10 +233,16 @@ public record DesiredState(List<Pool> pools) {
             }
             List<ServerState> all = members.getOrDefault(backend, List.of());
             ProxyStats whole = actual.backendStats().get(backend);
+            Optional<AllowedActions> actions = (followed || ofUser) && !hasWrittenRoles(service)
+                    ? Optional.of(policy.of(backend, service.service().actions()))
+                    : Optional.empty();
             HandWrittenBackendWeightPolicy written = new HandWrittenBackendWeightPolicy(
                     List.copyOf(found.values()),
                     service.options().shared(),
-                    whole == null ? "" : whole.algorithm(),
+                    whole != null
+                            && ActionPolicy.spreads(whole.algorithm())
+                            && actions.map(AllowedActions::takesConfiguredWeights)
+                                    .orElse(true),
                     all.stream()
                             .collect(Collectors.partitioningBy(server -> backups.test(server.ref())))
                             .values(),
@@ -229,6 +250,8 @@ public record DesiredState(List<Pool> pools) {
             return new Pool(
                     servers.stream()
                             .map(server -> asWritten(server, found.get(server.ref()), written, service.exclusive()))
+                            .map(server -> actions.map(allowed -> limited(server, found.get(server.ref()), allowed))
+                                    .orElse(server))
                             .toList(),
                     leftOver,
                     service.exclusive(),
@@ -236,7 +259,23 @@ public record DesiredState(List<Pool> pools) {
                     all.stream()
                             .map(ServerState::ref)
                             .filter(ref -> !service.exclusive() && !found.containsKey(ref) && !leftOver.contains(ref))
-                            .collect(Collectors.toMap(ref -> ref, written::weight)));
+                            .collect(Collectors.toMap(ref -> ref, written::weight)),
+                    actions);
+        }
+
+        /** Returns true if services.yaml says which server gets the clients, which leaves no choice to limit. */
+        private static boolean hasWrittenRoles(ServicePlan service) {
+            return service.exclusive()
+                    || service.service().readsOf().isPresent()
+                    || service.service().copies().takesTurns();
+        }
+
+        /** Leaves a removal to HAProxy's own check unless the backend allows it. The plan may be older than the limit. */
+        private static Server limited(Server server, @Nullable Found found, AllowedActions actions) {
+            boolean ejected = found != null && found.plan().rule() == ServerStateRule.EJECTED;
+            return server.ready() || actions.allows(ejected ? BackendAction.EJECT : BackendAction.MARK_DOWN)
+                    ? server
+                    : server.leftToHaproxy();
         }
 
         /** Returns the service's servers that exist in HAProxy, in the plan's order. */

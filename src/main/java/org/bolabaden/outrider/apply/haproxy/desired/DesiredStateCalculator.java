@@ -45,7 +45,7 @@ public final class DesiredStateCalculator {
             Plan plan,
             ActualState state,
             Set<ServerRef> addedBackups,
-            Set<ServerRef> foreignWeights,
+            RuntimeFacts facts,
             UserHaproxyConfig userFiles) {
         Map<String, String> algorithms = HashMap.newHashMap(state.backendStats().size());
         state.backendStats().forEach((backend, row) -> algorithms.put(backend, row.algorithm()));
@@ -62,12 +62,13 @@ public final class DesiredStateCalculator {
                         plan,
                         mapping,
                         state.servers(),
+                        state.worker().pid(),
                         algorithms,
                         backups,
-                        foreignWeights,
+                        facts,
                         checks.asking(),
                         userFiles),
-                () -> DesiredState.of(plan, mapping, state, backups::contains, foreignWeights, checks, userFiles));
+                () -> DesiredState.of(plan, mapping, state, backups::contains, facts, checks, userFiles));
     }
 
     /** Returns what the mapping takes from a plan: the services, and their backends' addresses. A verdict changes neither. */

@@ -30,9 +30,7 @@ import org.bolabaden.outrider.plan.ServerPlan.Role;
  * that are down or unlisted, since HAProxy may use them at any time. No share applies beside a weight of an operator's or an agent's, unless
  * that is 0, which means the same on every scale. The {@code backup} servers are a pool of their own.
  */
-public final class HandWrittenBackendWeightPolicy {
-    // The algorithms that spread sessions by weight alone. The others keep a client on one server, or have an order.
-    private static final Set<String> SPREADING = Set.of("roundrobin", "leastconn", "random");
+final class HandWrittenBackendWeightPolicy {
     private static final Weight MIN = new Weight(1);
 
     private final List<Found> servers;
@@ -53,18 +51,18 @@ public final class HandWrittenBackendWeightPolicy {
      *
      * @param servers the plan's servers that exist in HAProxy
      * @param shared true if the plan prefers no local server
-     * @param algorithm the backend's balancing algorithm; empty if unknown
+     * @param spreads whether Outrider may move the backend's clients by weights
      * @param pools all of the backend's servers: the active ones, and the backups
      * @param foreign the servers whose weights an operator or an agent has set
      */
     HandWrittenBackendWeightPolicy(
             List<Found> servers,
             boolean shared,
-            String algorithm,
+            boolean spreads,
             Collection<List<ServerState>> pools,
             Set<ServerRef> foreign) {
         this.servers = servers;
-        this.spreads = spreads(algorithm);
+        this.spreads = spreads;
         this.localFirst = !shared && mayPrefer();
         this.registryTells = registryTells();
         Map<ServerRef, Percent> shares = new HashMap<>();
@@ -103,12 +101,8 @@ public final class HandWrittenBackendWeightPolicy {
     }
 
     /** Returns true if this server's weight, which is not ours, would get another meaning if the others were scaled. */
-    public static boolean fixesTheScale(ServerState foreign) {
+    private static boolean fixesTheScale(ServerState foreign) {
         return foreign.weight() > 0 || foreign.agentConfigured();
-    }
-
-    public static boolean spreads(String algorithm) {
-        return SPREADING.contains(algorithm);
     }
 
     /**

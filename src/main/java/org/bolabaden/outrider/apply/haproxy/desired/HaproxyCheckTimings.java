@@ -1,11 +1,13 @@
 package org.bolabaden.outrider.apply.haproxy.desired;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -17,11 +19,13 @@ public final class HaproxyCheckTimings {
     public static final HaproxyCheckTimings NONE = new HaproxyCheckTimings(UserHaproxyConfig.NONE);
 
     private static final int DEFAULT_FALL = 3;
+    // Few files check more often than this.
+    private static final Duration UNREAD_INTERVAL = Duration.ofMillis(500);
 
     private final Map<String, Map<String, Written>> backends = new HashMap<>();
     private final UserHaproxyConfig files;
 
-    private record Written(Optional<Duration> interval, boolean fall) {}
+    private record Written(Optional<Duration> interval, boolean fall, Duration shortestInterval) {}
 
     public HaproxyCheckTimings(UserHaproxyConfig files) {
         this.files = files;
@@ -39,15 +43,31 @@ public final class HaproxyCheckTimings {
     }
 
     private static Written written(List<String> options) {
-        int at = options.lastIndexOf(options.contains("fastinter") ? "fastinter" : "inter");
-        Optional<Duration> interval = at < 0
+        Optional<Duration> interval = time(options, options.contains("fastinter") ? "fastinter" : "inter");
+        Duration shortest = Stream.of("inter", "fastinter", "downinter")
+                .map(option -> time(options, option).orElse(Duration.ZERO))
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+        // With "observe", clients' errors count towards the fall too, so its time is unknown.
+        return new Written(interval.filter(_ -> !options.contains("observe")), options.contains("fall"), shortest);
+    }
+
+    private static Optional<Duration> time(List<String> options, String option) {
+        int at = options.lastIndexOf(option);
+        return at < 0
                 ? Optional.of(HaproxyCheckTiming.DEFAULT_INTERVAL)
                 : options.stream()
                         .skip(at + 1L)
                         .findFirst()
                         .flatMap(time -> DurationText.parse(time.matches("[0-9]+") ? time + "ms" : time));
-        // With "observe", clients' errors count towards the fall too, so its time is unknown.
-        return new Written(interval.filter(_ -> !options.contains("observe")), options.contains("fall"));
+    }
+
+    /** Returns the time that HAProxy's check needs at least to bring a server back after it was marked down. */
+    public Duration shortestRise(ServerRef server, ActualState actual) {
+        ProxyStats row = actual.serverStats().get(server);
+        return line(backends.getOrDefault(server.backend(), Map.of()), server.server())
+                .shortestInterval()
+                .multipliedBy(row == null ? 0 : Math.max(0, row.rise() - 1));
     }
 
     /** Returns the server's check; empty if it has none, or if the user has not written its backend. */
@@ -67,7 +87,8 @@ public final class HaproxyCheckTimings {
         Written own = lines.get(server);
         return own != null
                 ? own
-                : lines.getOrDefault(server.replaceFirst("[0-9]+$", ""), new Written(Optional.empty(), false));
+                : lines.getOrDefault(
+                        server.replaceFirst("[0-9]+$", ""), new Written(Optional.empty(), false, UNREAD_INTERVAL));
     }
 
     public UserHaproxyConfig files() {

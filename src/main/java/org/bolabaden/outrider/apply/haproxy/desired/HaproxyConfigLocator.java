@@ -11,7 +11,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.cfg.BackendSettings;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.apply.render.check.RenderedConfigCheck;
 import org.bolabaden.outrider.support.files.DirectoryListing;
@@ -25,7 +27,7 @@ public final class HaproxyConfigLocator {
     private final Optional<Path> configured;
     private final List<Path> outputs;
     private final HaproxyCommandLineReader arguments;
-    private long worker;
+    private Optional<WorkerInfo> worker = Optional.empty();
     private Instant started = Instant.EPOCH;
 
     /**
@@ -62,10 +64,7 @@ public final class HaproxyConfigLocator {
 
     /** Reads the worker's configuration files from disk. */
     public Found read(WorkerInfo asked) {
-        if (asked.pid() != worker) {
-            worker = asked.pid();
-            started = Instant.now().minusSeconds(asked.uptimeSeconds());
-        }
+        follow(asked);
         return Stream.of(configured.map(List::of).orElse(List.of()), arguments.files(asked.pid()), outputs)
                 .filter(files -> !files.isEmpty())
                 .flatMap(files -> read(files).stream())
@@ -73,8 +72,17 @@ public final class HaproxyConfigLocator {
                 .orElse(Found.NOTHING);
     }
 
+    private void follow(WorkerInfo asked) {
+        // In a container, a HAProxy that has started anew gives its worker the same pid again.
+        if (worker.filter(asked::continues).isEmpty()) {
+            started = Instant.now().minusSeconds(asked.uptimeSeconds());
+        }
+        worker = Optional.of(asked);
+    }
+
     /** Finds what the user has written of the worker's configuration. */
     public UserHaproxyConfig ofUser(WorkerInfo asked) {
+        follow(asked);
         Optional<List<Found>> others = Stream.of(
                         configured.map(List::of).orElse(List.of()), arguments.files(asked.pid()))
                 .filter(files -> !files.isEmpty())
@@ -96,7 +104,16 @@ public final class HaproxyConfigLocator {
                             .removeAll(BackendServerLines.byBackend(rendered.text())
                                     .keySet()));
         }
-        return new UserHaproxyConfig(everything, backends);
+        // The defaults of one file hold for the backends of the next.
+        List<Found> files = others.orElse(List.of());
+        return new UserHaproxyConfig(
+                everything,
+                backends,
+                backends.isEmpty()
+                        ? Map.of()
+                        : BackendSettings.byBackend(
+                                files.stream().map(Found::text).collect(Collectors.joining()),
+                                files.stream().anyMatch(Found::changed)));
     }
 
     /** Reads each file but those that we write; empty if one cannot be read. */

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.apply.haproxy.desired;
 
 import java.util.List;
 import java.util.Map;
+import org.bolabaden.outrider.apply.haproxy.cfg.BackendSettings;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 
@@ -11,12 +12,20 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
  *
  * @param everything whether Outrider has written none of HAProxy's files
  * @param backends the backends of the user's files, as far as these can be read
+ * @param settings what those files say of each backend that bears on the allowed actions
  */
-public record UserHaproxyConfig(boolean everything, Map<String, BackendServerLines> backends) {
-    public static final UserHaproxyConfig NONE = new UserHaproxyConfig(false, Map.of());
+public record UserHaproxyConfig(
+        boolean everything, Map<String, BackendServerLines> backends, Map<String, BackendSettings> settings) {
+    public static final UserHaproxyConfig NONE = new UserHaproxyConfig(false, Map.of(), Map.of());
 
     public boolean has(String backend) {
         return everything || backends.containsKey(backend);
+    }
+
+    /** Returns true if the files may lack lines with which HAProxy runs that backend. */
+    public boolean isIncomplete(String backend) {
+        return has(backend)
+                && !settings.getOrDefault(backend, BackendSettings.UNREAD).complete();
     }
 
     public boolean isUnread() {

@@ -61,8 +61,9 @@ record ConfiguredAndDiscoveredServices(
         List<ServiceName> unresolved = new ArrayList<>();
         backends.forEach((backend, servers) -> {
             ServiceName name = claimName(backend, names);
-            HaproxyBackendOverride entry =
-                    written.entries().getOrDefault(NodeLookup.lower(name.value()), HaproxyBackendOverride.NONE);
+            HaproxyBackendOverride entry = written.entries()
+                    .getOrDefault(NodeLookup.lower(name.value()), HaproxyBackendOverride.NONE)
+                    .inheriting(written.defaultActions());
             if (!entry.ignored()) {
                 servers.stream()
                         .filter(ServerState::serving)

@@ -31,6 +31,7 @@ public final class HaproxyDiscoveryStage implements Stage, DiagnosticsProvider {
     private final HaproxyBackendDiscovery source;
     private final HaproxySyncStage haproxy;
     private final Followers followers;
+    private final AllowedActionsReporter actions;
     private final PeriodicWorker worker;
 
     private Optional<ActualState> taken = Optional.empty();
@@ -43,14 +44,17 @@ public final class HaproxyDiscoveryStage implements Stage, DiagnosticsProvider {
      *
      * @param services is called if the services have changed, and may block
      * @param reports takes HAProxy's report of every server
+     * @param actions is called if a backend's allowed actions have changed
      */
-    public record Followers(Consumer<ActualState> services, Consumer<Map<BackendId, HaproxyServerReport>> reports) {}
+    public record Followers(
+            Consumer<ActualState> services, Consumer<Map<BackendId, HaproxyServerReport>> reports, Runnable actions) {}
 
     public HaproxyDiscoveryStage(
             HaproxyBackendDiscovery source, HaproxySyncStage haproxy, Followers followers, EventSink events) {
         this.source = source;
         this.haproxy = haproxy;
         this.followers = followers;
+        this.actions = new AllowedActionsReporter(events);
         this.worker = new PeriodicWorker(
                 "haproxy-follower",
                 Duration.ofMinutes(2),
@@ -67,6 +71,9 @@ public final class HaproxyDiscoveryStage implements Stage, DiagnosticsProvider {
             taken = now;
             mapped = servers;
             now.ifPresent(this::take);
+        }
+        if (actions.report(haproxy.actions())) {
+            followers.actions().run();
         }
         return TimerCoalescer.pause(PACE);
     }

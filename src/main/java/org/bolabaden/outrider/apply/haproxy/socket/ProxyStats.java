@@ -18,9 +18,11 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * @param checkStatus the last check's result, such as {@code L4OK}; empty: not checked
  * @param checkSaid the deciding check's last result, for operators; empty: not checked
  * @param algorithm the balancing algorithm, in a backend's row
+ * @param hasCookie whether the backend has a persistence cookie, in a backend's row
  * @param backup whether it is a {@code backup} server
  * @param tracked the {@code backend/server} whose check the server follows; empty if none
  * @param failure the details of the last check, if it has failed at layer 7
+ * @param rise how many passed checks in a row bring the server back; 0: not checked
  * @param fall how many failed checks in a row take the server out; 0: not checked
  * @param failures how many of those have failed, while the server is still up
  * @param weight the effective weight; in a backend's row the sum
@@ -33,9 +35,11 @@ public record ProxyStats(
         String checkStatus,
         String checkSaid,
         String algorithm,
+        boolean hasCookie,
         boolean backup,
         String tracked,
         Optional<Layer7CheckFailure> failure,
+        long rise,
         long fall,
         long failures,
         long weight,
@@ -78,9 +82,11 @@ public record ProxyStats(
                         row.text("check_status"),
                         said(row, printable),
                         algorithm(row),
+                        type == BACKEND_ROW && !row.text("cookie").isEmpty(),
                         type == SERVER_ROW && row.number("bck") == 1,
                         row.text("tracked"),
                         Layer7CheckFailure.of(row),
+                        row.number("check_rise"),
                         row.number("check_fall"),
                         failures(row),
                         row.number("weight"),

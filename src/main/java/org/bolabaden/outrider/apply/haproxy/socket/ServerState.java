@@ -26,6 +26,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param checkPort which port the check asks; 0: the port that sessions go to
  * @param checkAddress which address the check asks; empty: the address that sessions go to
  * @param tls whether HAProxy connects with TLS
+ * @param fromSrvRecord whether an SRV record gives it its address, port and weight
  */
 public record ServerState(
         ServerRef ref,
@@ -40,7 +41,8 @@ public record ServerState(
         int agentBits,
         int checkPort,
         Optional<String> checkAddress,
-        boolean tls) {
+        boolean tls,
+        boolean fromSrvRecord) {
     private static final String VERSION = "1";
     private static final int FORCED_MAINT = 1;
     private static final int INHERITED_MAINT = 2;
@@ -77,6 +79,7 @@ public record ServerState(
                 agentBits,
                 checkPort,
                 Optional.empty(),
+                false,
                 false);
     }
 
@@ -216,7 +219,8 @@ public record ServerState(
                 (int) row.number("srv_agent_state"),
                 (int) row.number("srv_check_port"),
                 text(row, "srv_check_addr"),
-                row.text("srv_use_ssl").equals("1"));
+                row.text("srv_use_ssl").equals("1"),
+                text(row, "srvrecord").isPresent());
     }
 
     private static Optional<String> text(ResponseTableCursor row, String column) {

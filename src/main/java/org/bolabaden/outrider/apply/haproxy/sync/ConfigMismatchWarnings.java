@@ -21,6 +21,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.config.registry.BackendAction;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -220,7 +221,11 @@ public final class ConfigMismatchWarnings {
         if (!now.checkConfigured()) {
             String effect = compared.lostAtAKill().contains(new RuntimeApiCommand.HealthUp(now.ref()))
                     ? "it would stay down if Outrider were killed"
-                    : "a failure is detected only while Outrider runs";
+                    : pool.actions()
+                                    .filter(actions -> !actions.allows(BackendAction.MARK_DOWN))
+                                    .isPresent()
+                            ? "it keeps its clients when it fails"
+                            : "a failure is detected only while Outrider runs";
             return Optional.of(new Difference(
                     now.ref() + " has no check in HAProxy, so " + effect + ". It needs " + line(now, "check") + ".",
                     "Add 'check' to each server's line."

@@ -3,11 +3,13 @@ package org.bolabaden.outrider.apply.haproxy.sync;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.desired.AllowedActions;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.Plan;
 
 /**
@@ -15,7 +17,7 @@ import org.bolabaden.outrider.plan.Plan;
  *
  * @param lostAtAKill the commands that give servers back at an orderly stop, and that HAProxy would not run by itself
  * @param ports the ports of each frontend; empty if they are unknown
- * @param weightedByOthers the backends in which a weight of an operator's or an agent's keeps Outrider from setting any
+ * @param actions what each service's hand-written backend allows
  */
 public record DesiredAndActualState(
         Plan plan,
@@ -25,7 +27,7 @@ public record DesiredAndActualState(
         Set<RuntimeApiCommand> lostAtAKill,
         Map<String, Set<Integer>> ports,
         HaproxyCheckTimings checks,
-        Set<String> weightedByOthers) {
+        Map<ServiceName, AllowedActions> actions) {
     Stream<DesiredState.Pool> handWritten() {
         return desired.pools().stream().filter(DesiredState.Pool::handWritten);
     }

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
@@ -47,12 +49,17 @@ final class ForcedDownServers {
     private final Map<ServerRef, Long> foundUpAt = new HashMap<>();
     private long renewedAt;
 
-    /** Works out which servers are held, after the plan's commands have been sent. */
+    /**
+     * Works out which servers are held, after the plan's commands have been sent.
+     *
+     * @param setUp the servers that an operator has brought back
+     */
     void follow(
             DesiredState desired,
             ActualState actual,
             OutriderOverrideTracker changes,
             HealthCheckTypeDetector checks,
+            Predicate<ServerRef> setUp,
             long now) {
         if (renewal.isEmpty()) {
             renewedAt = now;
@@ -64,8 +71,10 @@ final class ForcedDownServers {
             if (pool.handWritten()) {
                 pool.servers()
                         .forEach(server -> actual.server(server.ref()).ifPresent(state -> {
-                            if (!pool.exclusive() && failsHaproxysCheck(server, state, actual, checks)) {
-                                // A further hold would only make the count of its rise begin later.
+                            if (!pool.exclusive()
+                                    && (setUp.test(state.ref()) || failsHaproxysCheck(server, state, actual, checks))) {
+                                // An operator has ended the hold, or a further one would only make the count of its
+                                // rise begin later.
                                 changes.setDown(state.ref(), false);
                             }
                             follow(server, state, pool.exclusive(), changes);
@@ -100,7 +109,7 @@ final class ForcedDownServers {
                     ref, !exclusive && changes.isRendered(ref) && server.is(Order.SERVE_AS_IF_UP) && now.checkedDown());
         } else if (out && exclusive && change.admin() == Admin.DRAIN) {
             handBack.add(new RuntimeApiCommand.SetState(ref, Admin.READY));
-        } else if (server.handling().leftToHaproxy() && now.checkConfigured()) {
+        } else if (server.handling().leftToHaproxy() && now.checkEnabled()) {
             changes.setDown(ref, false);
         } else if (change.down()) {
             if (out && (now.checkEnabled() || now.agentEnabled())) {
@@ -131,10 +140,12 @@ final class ForcedDownServers {
 
     /** Returns the backends that have to be read before a renewal, since it would hide that a server has come up. */
     Set<String> watched() {
-        return besidePrimary.stream().map(ServerRef::backend).collect(Collectors.toSet());
+        return Stream.concat(besidePrimary.stream(), renewal.stream().map(RuntimeApiCommand::server))
+                .map(ServerRef::backend)
+                .collect(Collectors.toSet());
     }
 
-    /** Returns true if a held server has come up beside a primary, and notes the checks that are too quick. */
+    /** Returns true if a held server has come up, and notes the checks beside a primary that are too quick. */
     boolean cameUp(List<ServerState> read, long now) {
         List<ServerRef> up = read.stream()
                 .filter(server -> server.serving() && besidePrimary.contains(server.ref()))
@@ -148,7 +159,10 @@ final class ForcedDownServers {
                 quick.add(server);
             }
         }
-        return !up.isEmpty();
+        return !up.isEmpty()
+                || read.stream()
+                        .anyMatch(server -> server.operational() != 0
+                                && renewal.contains(new RuntimeApiCommand.HealthDown(server.ref())));
     }
 
     /** Returns the commands that hold the servers down a little longer. */

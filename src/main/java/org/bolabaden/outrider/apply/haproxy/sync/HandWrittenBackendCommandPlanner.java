@@ -55,9 +55,9 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints limits, boolean 
         return exclusive && now.disabledInFile();
     }
 
-    /** No earlier release has steered a followed server, so a mark that Outrider has no record of is the operator's. */
+    /** A mark that Outrider has no record of is the operator's, unless the record is lost and the server is listed. */
     private boolean keepsOperatorsMark(Server server) {
-        return server.followed() && !exclusive;
+        return !exclusive && (server.followed() || !limits.touched().mayHaveMarked(server.ref()));
     }
 
     private boolean isHeld(ServerState now) {

@@ -3,9 +3,11 @@ package org.bolabaden.outrider.apply.haproxy.sync;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import org.bolabaden.outrider.apply.haproxy.desired.AllowedActions;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
@@ -14,6 +16,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.SocketAdminAccessStatus;
 import org.bolabaden.outrider.apply.haproxy.socket.SocketMisconfiguration;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -122,6 +125,11 @@ public final class HaproxyReconcileLoop implements Stage {
     /** Returns the last plan with HAProxy's state after it; empty before the first plan, or if HAProxy is gone. */
     public Optional<DesiredAndActualState> comparison() {
         return reading.exists() ? stateSync.comparison() : Optional.empty();
+    }
+
+    /** Returns what each service's hand-written backend allows. The last answer stays while HAProxy is silent. */
+    public Map<ServiceName, AllowedActions> actions() {
+        return stateSync.comparison().map(DesiredAndActualState::actions).orElse(Map.of());
     }
 
     /** Submits the plan to apply; it supersedes any plan that is still waiting. Never blocks. */

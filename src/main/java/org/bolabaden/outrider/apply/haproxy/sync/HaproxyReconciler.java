@@ -15,6 +15,7 @@ import org.bolabaden.outrider.apply.haproxy.desired.DesiredStateCalculator;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
+import org.bolabaden.outrider.apply.haproxy.desired.RuntimeFacts;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
@@ -54,7 +55,7 @@ final class HaproxyReconciler {
     private final OutriderOverrideTracker changed;
     private final ForcedDownServers holds = new ForcedDownServers();
     private final ServersEjectedByOutrider removals = new ServersEjectedByOutrider();
-    private final ManuallyEnabledServers operatorReturns = new ManuallyEnabledServers();
+    private final OperatorOverrules overrules = new OperatorOverrules();
     private final LeftoverServerOverrideDetector returning;
     private final CommandSender sender;
     private final DriftDetector drift;
@@ -62,6 +63,7 @@ final class HaproxyReconciler {
     private final ServerOverridesBeforeRestart earlier;
     private final UndoOnExitCommands atOurEnd;
     private final ListeningPorts ports;
+    private final StickTables stickTables;
     private final DesiredStateCalculator translator = new DesiredStateCalculator(checks);
     private @Nullable ActualState actual;
     private HaproxyCheckTimings written = HaproxyCheckTimings.NONE;
@@ -86,6 +88,7 @@ final class HaproxyReconciler {
         this.earlier = earlier;
         this.atOurEnd = new UndoOnExitCommands(socket, ticks);
         this.ports = new ListeningPorts(socket);
+        this.stickTables = new StickTables(socket);
         this.listener = listener;
         this.rejected = new RejectedCommands(events);
         this.conflicts = new HealthCheckDisagreements(events);
@@ -220,7 +223,7 @@ final class HaproxyReconciler {
         ActualState found = actual != null ? actual : refresh();
         DesiredState desired = desired(plan, found);
         DesiredAndActualState compared = new DesiredAndActualState(
-                plan, binding(), desired, found, Set.of(), Map.of(), written, changed.weightedByOthers(desired, found));
+                plan, binding(), desired, found, Set.of(), Map.of(), written, desired.actions());
         withheld.take(todo(plan, desired, found), compared);
         comparison = compared;
         return new Outcome(0, true, false);
@@ -255,7 +258,7 @@ final class HaproxyReconciler {
                 } else {
                     drift.forget();
                 }
-                holds.follow(desired, state, changed, checks, ticks.nanos());
+                holds.follow(desired, state, changed, checks, overrules::hasBroughtBack, ticks.nanos());
                 returning.remember(state);
                 earlier.file().ifPresent(saved -> saved.save(changed.handWritten()));
                 comparison = settled(plan, desired, state);
@@ -273,12 +276,15 @@ final class HaproxyReconciler {
             if (state.worker().pid() != before.worker().pid()
                     || !state.servers().keySet().equals(before.servers().keySet())) {
                 desired = desired(plan, state);
+            } else {
+                var _ = overrules.observe(desired, state, changed, written, ticks.nanos());
             }
         }
     }
 
     private void send(List<RuntimeApiCommand> todo, ActualState state) throws IOException {
         removals.sending(todo, state, ticks.nanos());
+        overrules.sending(todo, ticks.nanos());
         try {
             sender.send(todo, state);
         } catch (IOException unanswered) {
@@ -303,14 +309,25 @@ final class HaproxyReconciler {
                 lasting,
                 handWritten ? ports.of(state) : Map.of(),
                 written,
-                changed.weightedByOthers(desired, state));
+                desired.actions());
     }
 
-    private DesiredState desired(Plan plan, ActualState state) {
-        DesiredState desired = translator.desired(
-                plan, state, sender.addedBackups(), changed.foreignWeights(state), changed.userFiles());
+    private DesiredState desired(Plan plan, ActualState state) throws IOException {
+        if (state.backendStats().keySet().stream().anyMatch(changed.userFiles()::isIncomplete)) {
+            stickTables.read();
+        }
+        DesiredState desired = translate(plan, state);
+        if (overrules.observe(desired, state, changed, written, ticks.nanos())) {
+            desired = translate(plan, state);
+        }
         warnings.observe(plan, binding(), delivered);
         return desired;
+    }
+
+    private DesiredState translate(Plan plan, ActualState state) {
+        RuntimeFacts facts =
+                new RuntimeFacts(changed.foreignWeights(state), overrules.overruled(), stickTables.mayExist());
+        return translator.desired(plan, state, sender.addedBackups(), facts, changed.userFiles());
     }
 
     private List<RuntimeApiCommand> todo(Plan plan, DesiredState desired, ActualState state) {
@@ -332,9 +349,7 @@ final class HaproxyReconciler {
                 .forEach((ref, change) -> state.server(ref)
                         .ifPresent(server -> todo.addAll(NoLongerManagedServerRestorer.undo(change, server))));
         todo.removeIf(holds::isFutile);
-        Set<ServerRef> returned = operatorReturns.recent(desired, state, changed, now);
-        todo.removeIf(
-                command -> command instanceof RuntimeApiCommand.HealthDown && returned.contains(command.server()));
+        todo.removeIf(overrules::isUndoneBy);
         Set<ServerRef> absent = new HashSet<>();
         todo.stream()
                 .filter(command -> command instanceof AddServer && rejected.holds(command))
@@ -388,7 +403,9 @@ final class HaproxyReconciler {
         if (rows.isEmpty() || holds.cameUp(rows.get(), ticks.nanos())) {
             return false;
         }
-        socket.send(holds.renew(ticks.nanos()));
+        List<RuntimeApiCommand> renewal = holds.renew(ticks.nanos());
+        overrules.sending(renewal, ticks.nanos());
+        socket.send(renewal);
         return true;
     }
 
@@ -417,6 +434,8 @@ final class HaproxyReconciler {
         sender.workerChanged();
         atOurEnd.close();
         ports.workerChanged();
+        stickTables.workerChanged();
+        overrules.forget();
         holds.forget();
         drift.forget();
     }

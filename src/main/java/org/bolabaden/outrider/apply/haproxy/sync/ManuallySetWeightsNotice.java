@@ -27,6 +27,7 @@ final class ManuallySetWeightsNotice {
         List<ServerState> others = wanted.keySet().stream()
                 .flatMap(ref -> compared.actual().server(ref).stream())
                 .filter(server -> !server.agentConfigured()
+                        && !server.fromSrvRecord()
                         && server.weight() != server.initialWeight()
                         && !new Weight(server.weight()).equals(wanted.get(server.ref())))
                 .toList();
@@ -40,7 +41,9 @@ final class ManuallySetWeightsNotice {
                 service + " weights",
                 Condition.WELL,
                 "the weights of " + first.backend() + " differ from haproxy.cfg",
-                compared.weightedByOthers().contains(first.backend())
+                others.stream()
+                                .anyMatch(server -> server.weight() > 0
+                                        && !compared.actual().backup(server.ref()))
                         ? "Outrider has paused adjusting this backend's weights"
                         : "",
                 others.stream()

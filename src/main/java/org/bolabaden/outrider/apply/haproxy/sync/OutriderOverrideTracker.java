@@ -9,9 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
-import org.bolabaden.outrider.apply.haproxy.desired.HandWrittenBackendWeightPolicy;
 import org.bolabaden.outrider.apply.haproxy.desired.RecognizableWeightScaler;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
@@ -31,6 +29,8 @@ final class OutriderOverrideTracker {
     private final Map<ServerRef, OutriderServerOverride> changes = new HashMap<>();
     // The servers in maintenance at a start without a record. Earlier releases kept replicas there, and saved nothing.
     private final Set<ServerRef> unexplained = new HashSet<>();
+    // The servers that were marked down at a start without a record. Earlier releases paused their checks for that.
+    private final Set<ServerRef> unexplainedMarks = new HashSet<>();
     private UserHaproxyConfig userFiles = UserHaproxyConfig.NONE;
 
     /**
@@ -77,6 +77,11 @@ final class OutriderOverrideTracker {
 
     /** Takes over the record of the previous process, at the first reading of HAProxy. */
     void restore(Optional<Map<ServerRef, OutriderServerOverride>> saved, ActualState found) {
+        if (saved.isEmpty()) {
+            found.servers().values().stream()
+                    .filter(ServerState::markedDown)
+                    .forEach(server -> unexplainedMarks.add(server.ref()));
+        }
         saved.ifPresentOrElse(
                 changes::putAll,
                 () -> found.servers().values().stream()
@@ -103,6 +108,8 @@ final class OutriderOverrideTracker {
 
     /** Forgets the changes that a full reading of HAProxy no longer shows. */
     void observe(ActualState actual) {
+        unexplainedMarks.removeIf(
+                ref -> actual.server(ref).filter(ServerState::markedDown).isEmpty());
         for (ServerRef ref : List.copyOf(changes.keySet())) {
             change(ref, before -> actual.server(ref).map(before::stillIn).orElse(OutriderServerOverride.NONE));
         }
@@ -190,6 +197,11 @@ final class OutriderOverrideTracker {
         });
     }
 
+    /** Returns true if an Outrider may have marked the server down, although no record says so. */
+    boolean mayHaveMarked(ServerRef server) {
+        return unexplainedMarks.contains(server) || !userFiles.has(server.backend()) || userFiles.isOutriders(server);
+    }
+
     /** Returns true if we took the server out ourselves, and so may make it ready again. */
     boolean mayMakeReady(ServerState server) {
         return of(server.ref()).admin() == server.admin() || (isRendered(server.ref()) && server.disabledInFile());
@@ -205,20 +217,6 @@ final class OutriderOverrideTracker {
         return actual.servers().values().stream()
                 .filter(this::hasForeignWeight)
                 .map(ServerState::ref)
-                .collect(Collectors.toSet());
-    }
-
-    /** Returns the hand-written backends whose active servers cannot be scaled. */
-    Set<String> weightedByOthers(DesiredState desired, ActualState actual) {
-        return desired.pools().stream()
-                .filter(DesiredState.Pool::handWritten)
-                .flatMap(pool -> Stream.concat(
-                        pool.servers().stream().map(DesiredState.Server::ref), pool.unlisted().keySet().stream()))
-                .flatMap(ref -> actual.server(ref).stream())
-                .filter(now -> hasForeignWeight(now)
-                        && HandWrittenBackendWeightPolicy.fixesTheScale(now)
-                        && !actual.backup(now.ref()))
-                .map(now -> now.ref().backend())
                 .collect(Collectors.toSet());
     }
 

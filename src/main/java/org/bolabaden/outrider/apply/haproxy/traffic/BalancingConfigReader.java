@@ -1,48 +1,55 @@
 package org.bolabaden.outrider.apply.haproxy.traffic;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
-import org.bolabaden.outrider.apply.haproxy.desired.BackendServerLines;
-import org.bolabaden.outrider.apply.haproxy.desired.HandWrittenBackendWeightPolicy;
-import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.haproxy.desired.ActionPolicy;
+import org.bolabaden.outrider.apply.haproxy.desired.AllowedActions;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.sync.DesiredAndActualState;
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendAction;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
+import org.bolabaden.outrider.health.weights.PoolBalancingConfig.Ejections;
 
 /** Tells how haproxy.cfg spreads a service's requests. Pure. */
 public final class BalancingConfigReader {
     private BalancingConfigReader() {}
 
-    public static PoolBalancingConfig of(Service service, DesiredAndActualState read) {
-        String name = read.mapping().backends().getOrDefault(service.name(), "");
-        ProxyStats row = read.actual().backendStats().get(name);
-        if (row == null) {
-            return PoolBalancingConfig.BY_REGISTRY;
-        }
-        UserHaproxyConfig written = read.checks().files();
-        BackendServerLines lines = written.backends().get(name);
+    public static PoolBalancingConfig of(
+            Service service, Optional<DesiredAndActualState> compared, Optional<AllowedActions> actions) {
+        Optional<ProxyStats> row = compared.map(read ->
+                read.actual().backendStats().get(read.mapping().backends().getOrDefault(service.name(), "")));
+        // In a file that Outrider renders, the user's template may have a hash or a cookie.
+        boolean spreads =
+                row.map(whole -> ActionPolicy.spreads(whole.algorithm())).orElse(true);
+        boolean weighs =
+                actions.map(allowed -> allowed.allows(BackendAction.WEIGHTS)).orElse(spreads && !service.isFollowed());
+        boolean ejects =
+                actions.map(allowed -> allowed.allows(BackendAction.EJECT)).orElse(!service.isFollowed());
+        boolean tries = weighs
+                && (actions.isPresent() || row.filter(ProxyStats::hasCookie).isEmpty());
+        return new PoolBalancingConfig(
+                !weighs,
+                compared.map(read -> writtenWeights(service, read)).orElse(Map.of()),
+                !ejects ? Ejections.NONE : tries ? Ejections.ALL : Ejections.BY_FRONT_PAGE);
+    }
+
+    /** Different weights in the registry replace the file's. */
+    private static Map<BackendId, Integer> writtenWeights(Service service, DesiredAndActualState read) {
         Map<BackendId, Integer> weights = new HashMap<>();
-        Set<BackendId> dedicated = new HashSet<>();
+        if (service.backends().stream().map(Backend::weight).distinct().count() > 1) {
+            return weights;
+        }
         for (Backend backend : service.backends()) {
             ServerRef server = read.mapping().servers().get(backend.id());
-            if (server != null && written.has(name)) {
+            if (server != null && read.checks().files().has(server.backend())) {
                 read.actual().server(server).ifPresent(state -> weights.put(backend.id(), state.initialWeight()));
-                if (lines != null && lines.dedicates(server.server())) {
-                    dedicated.add(backend.id());
-                }
             }
         }
-        // Different weights in the registry replace the file's.
-        boolean byRegistry =
-                service.backends().stream().map(Backend::weight).distinct().count() > 1;
-        boolean fixed = !HandWrittenBackendWeightPolicy.spreads(row.algorithm())
-                || read.weightedByOthers().contains(name);
-        return new PoolBalancingConfig(fixed, byRegistry ? Map.of() : weights, dedicated);
+        return weights;
     }
 }

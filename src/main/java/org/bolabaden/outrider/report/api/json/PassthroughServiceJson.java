@@ -43,6 +43,7 @@ final class PassthroughServiceJson {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 

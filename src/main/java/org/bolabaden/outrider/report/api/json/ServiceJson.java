@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.desired.AllowedActions;
+import org.bolabaden.outrider.config.registry.BackendAction;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.docker.ContainerNameAndImage;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
@@ -39,6 +41,7 @@ public final class ServiceJson {
      * @param discovered its route from container labels; absent for a service of services.yaml
      * @param traffic its traffic in the last minute on this node; absent if no proxy reports it
      * @param fromContainers how a container on this node reaches it; absent unless it is a tcp service
+     * @param actions what Outrider does to its backend in a hand-written haproxy.cfg; absent if it has none there
      */
     public record Service(
             String name,
@@ -56,7 +59,21 @@ public final class ServiceJson {
             Optional<List<PrimaryJson.Failover>> failovers,
             Optional<DiscoveredRoutesJson.Route> discovered,
             Optional<Traffic> traffic,
-            Optional<ContainerAccess> fromContainers) {}
+            Optional<ContainerAccess> fromContainers,
+            Optional<Actions> actions) {}
+
+    /**
+     * What Outrider does to a backend of a hand-written haproxy.cfg.
+     *
+     * @param allowed those of {@code mark_down}, {@code weights} and {@code eject} that the backend allows
+     * @param summary the same in one line for people, with the settings that limit it
+     */
+    public record Actions(List<String> allowed, String summary) {
+        static Actions of(AllowedActions actions) {
+            return new Actions(
+                    actions.allowed().stream().map(BackendAction::word).toList(), actions.summary());
+        }
+    }
 
     /**
      * A backend, with its verdict and its planned state.
@@ -218,6 +235,9 @@ public final class ServiceJson {
                         stages.primaries().statuses().get(plan.service().name())),
                 Optional.of(stages.history()),
                 accesses.of(plan.service()),
+                stages.haproxy()
+                        .map(haproxy -> haproxy.actions().get(plan.service().name()))
+                        .map(Actions::of),
                 details);
     }
 
@@ -234,6 +254,7 @@ public final class ServiceJson {
             Optional<PrimaryStatus> primary,
             Optional<HistoryRecordingStage> history,
             Optional<ContainerAccess> fromContainers,
+            Optional<Actions> actions,
             BackendTrafficDetails.Source details) {
         var service = plan.service();
         List<Backend> backends = plan.servers().stream()
@@ -261,7 +282,8 @@ public final class ServiceJson {
                 primary.map(PrimaryJson::failovers),
                 DiscoveredRoutesJson.route(service),
                 history.flatMap(past -> past.traffic(service.name().value())),
-                fromContainers);
+                fromContainers,
+                actions);
     }
 
     private static Backend backend(

@@ -79,7 +79,7 @@ class DesiredStateTest {
                 binding,
                 state,
                 backups::contains,
-                Set.of(),
+                RuntimeFacts.NONE,
                 new HealthCheckTypeDetector(),
                 UserHaproxyConfig.NONE);
     }

@@ -71,7 +71,21 @@ class SessionShutdownScheduleTest {
     private static ActualState withASessionAt(ServerRef server) {
         TrafficTotals one = new TrafficTotals(false, 1, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         ProxyStats row = new ProxyStats(
-                server.backend(), server.server(), false, "", "", "", false, "", Optional.empty(), 0, 0, 1, one);
+                server.backend(),
+                server.server(),
+                false,
+                "",
+                "",
+                "",
+                false,
+                false,
+                "",
+                Optional.empty(),
+                0,
+                0,
+                0,
+                1,
+                one);
         return new ActualState(new WorkerInfo(7, "3.2.0", 1), Map.of(), Map.of(server, row), Map.of());
     }
 

@@ -19,6 +19,7 @@ import net.jqwik.api.constraints.IntRange;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
+import org.bolabaden.outrider.apply.haproxy.desired.RuntimeFacts;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMatcher;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
@@ -140,7 +141,7 @@ class ExclusiveSwitchPropertyTest {
                         binding,
                         actual,
                         actual::backup,
-                        Set.of(),
+                        RuntimeFacts.NONE,
                         new HealthCheckTypeDetector(),
                         UserHaproxyConfig.NONE),
                 actual,

@@ -18,6 +18,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
+import org.bolabaden.outrider.apply.haproxy.desired.RuntimeFacts;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMatcher;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
@@ -107,7 +108,7 @@ class LastServerGuardPropertyTest {
                                     binding,
                                     now,
                                     now::backup,
-                                    Set.of(),
+                                    RuntimeFacts.NONE,
                                     new HealthCheckTypeDetector(),
                                     UserHaproxyConfig.NONE),
                             now,

@@ -18,6 +18,7 @@ import net.jqwik.api.Provide;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
+import org.bolabaden.outrider.apply.haproxy.desired.RuntimeFacts;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMatcher;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
@@ -186,7 +187,7 @@ class ServerDiffPropertyTest {
                         binding,
                         actual,
                         actual::backup,
-                        Set.of(),
+                        RuntimeFacts.NONE,
                         new HealthCheckTypeDetector(),
                         UserHaproxyConfig.NONE),
                 actual,
@@ -240,7 +241,21 @@ class ServerDiffPropertyTest {
     static ProxyStats stats(ServerRef ref, boolean backup) {
         TrafficTotals nothing = new TrafficTotals(false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         return new ProxyStats(
-                ref.backend(), ref.server(), false, "", "", "", backup, "", Optional.empty(), 0, 0, 1, nothing);
+                ref.backend(),
+                ref.server(),
+                false,
+                "",
+                "",
+                "",
+                false,
+                backup,
+                "",
+                Optional.empty(),
+                0,
+                0,
+                0,
+                1,
+                nothing);
     }
 
     private static InetAddress address(int last) {

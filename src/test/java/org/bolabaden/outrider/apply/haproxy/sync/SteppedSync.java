@@ -82,6 +82,24 @@ final class SteppedSync implements AutoCloseable {
         assertThat(sync.converge(plans.plan(++sequence)).proven()).isTrue();
     }
 
+    /** Renews the holds, as the applier does four times a second. */
+    void renew(Plans plans) throws IOException {
+        skip(Duration.ofMillis(250));
+        if (!sync.renewHolds()) {
+            apply(plans);
+        }
+    }
+
+    String actions() {
+        return sync.comparison()
+                .orElseThrow()
+                .actions()
+                .values()
+                .iterator()
+                .next()
+                .summary();
+    }
+
     boolean holdsServers() {
         return sync.holdsServers();
     }

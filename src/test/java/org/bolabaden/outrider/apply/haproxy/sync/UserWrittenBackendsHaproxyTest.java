@@ -11,6 +11,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.TcpServer;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.config.registry.BackendAction;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -53,7 +54,7 @@ class UserWrittenBackendsHaproxyTest {
     }
 
     private static Plans database() {
-        return Plans.service(DATABASE);
+        return Plans.service(DATABASE).optIn(BackendAction.MARK_DOWN);
     }
 
     private ServerState server(String name) {

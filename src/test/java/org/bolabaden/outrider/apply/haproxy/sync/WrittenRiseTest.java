@@ -7,6 +7,7 @@ import java.time.Duration;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.TcpServer;
+import org.bolabaden.outrider.config.registry.BackendAction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,7 +61,10 @@ class WrittenRiseTest {
                 "server one 127.0.0.1:" + port + " check inter 100ms fall 100 rise 10000",
                 "server two 127.0.0.1:2 backup")) {
             awaitResult(pool, "L4OK");
-            pool.apply(Plans.service("pool").maint(HOST, port).ready(HOST, 2));
+            pool.apply(Plans.service("pool")
+                    .optIn(BackendAction.MARK_DOWN)
+                    .maint(HOST, port)
+                    .ready(HOST, 2));
             first.close();
             awaitResult(pool, "L4CON");
             pool.skip(Duration.ofSeconds(11));

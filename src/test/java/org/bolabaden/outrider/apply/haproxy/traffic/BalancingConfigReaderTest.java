@@ -10,10 +10,14 @@ import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
+import org.bolabaden.outrider.health.weights.PoolBalancingConfig.Ejections;
 import org.bolabaden.outrider.plan.Plan;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class BalancingConfigReaderTest {
@@ -22,41 +26,40 @@ class BalancingConfigReaderTest {
         PoolBalancingConfig balancing = with("balance roundrobin");
 
         assertThat(balancing.weights().values()).containsExactlyInAnyOrder(95, 5);
-        assertThat(balancing.dedicated()).isEmpty();
+        assertThat(balancing.ejections()).isEqualTo(Ejections.ALL);
         assertThat(balancing.fixed()).isFalse();
     }
 
-    @Test
-    void useServerDedicatesTheServerThatItNames() {
-        assertThat(with("use-server two if { src 127.0.0.9 }").dedicated())
-                .extracting(server -> server.endpoint().port())
-                .containsExactly(2);
-    }
-
-    @Test
-    void useServerWithAnExpressionDedicatesAll() {
-        assertThat(with("use-server %[var(txn.shard)] if TRUE").dedicated()).hasSize(2);
-    }
-
-    @Test
-    void aHashKeepsItsWeights() {
-        assertThat(with("balance source").fixed()).isTrue();
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"balance source", "use-server two if { src 127.0.0.9 }", "use-server %[var(txn.shard)] if TRUE"})
+    void aBackendWithAffinityKeepsItsWeightsAndItsServers(String line) {
+        assertThat(with(line))
+                .returns(true, PoolBalancingConfig::fixed)
+                .returns(Ejections.NONE, PoolBalancingConfig::ejections);
     }
 
     private static PoolBalancingConfig with(String line) {
         Plan plan =
                 Plans.service("web").ready("127.0.0.1", 1).ready("127.0.0.1", 2).plan(1);
         try (HaproxyProcess haproxy = HaproxyProcess.of(HaproxyVersion.V2_6)
-                        .frontend("in", "web")
-                        .backend("web", line, "server one 127.0.0.1:1 weight 95", "server two 127.0.0.1:2 weight 5")
+                        .httpFrontend("in", "web")
+                        .backend(
+                                "web",
+                                "mode http",
+                                line,
+                                "server one 127.0.0.1:1 weight 95",
+                                "server two 127.0.0.1:2 weight 5")
                         .start();
                 HaproxyReconcileLoop applier =
                         DrivenHaproxy.applier(haproxy.runtime(), _ -> {}, ReconcileMetricsListener.NONE, _ -> 0)) {
             applier.submit(plan);
             applier.start();
+            Service service = plan.services().values().iterator().next().service();
             return BalancingConfigReader.of(
-                    plan.services().values().iterator().next().service(),
-                    await().until(applier::comparison, Optional::isPresent).orElseThrow());
+                    service,
+                    await().until(applier::comparison, Optional::isPresent),
+                    Optional.of(applier.actions().get(service.name())));
         }
     }
 }

@@ -23,7 +23,16 @@ import org.bolabaden.outrider.config.registry.load.checks.CheckKinds;
 final class KeyReference {
     /** The headings of the mappings that may stand in several places, by the key that they stand under. */
     private static final Map<String, String> HEADINGS = Map.of(
-            "check", "Checks", "maintenance", "Maintenance windows", "backends", "Backends", "tls", "TLS of a check");
+            "actions",
+            "Allowed actions",
+            "check",
+            "Checks",
+            "maintenance",
+            "Maintenance windows",
+            "backends",
+            "Backends",
+            "tls",
+            "TLS of a check");
 
     /** The parts of a check have the keys of the check. */
     private static final Set<String> PARTS = Set.of("all", "any");

@@ -17,6 +17,7 @@ final class HaproxyBackendOverrideCollector {
             ServiceSchema.CHECK,
             ServiceSchema.STANDBYS,
             ServiceSchema.IGNORE,
+            ActionsSchema.KEY,
             RedisPrimarySchema.SENTINEL,
             RedisPrimarySchema.PRIMARY,
             MaintenanceSchema.KEY);
@@ -45,6 +46,13 @@ final class HaproxyBackendOverrideCollector {
                     "'backends' is missing, expected a port and a list of at least one backend, or haproxy.follow in watcher.yaml");
         } else {
             service.keys()
+                    .located(ActionsSchema.KEY)
+                    .filter(_ -> bare)
+                    .ifPresent(at -> mistakes.add(
+                            at,
+                            "applies only to a backend from haproxy.cfg; remove this key, or add 'backends', or set"
+                                    + " haproxy.follow in watcher.yaml"));
+            service.keys()
                     .located(ServiceSchema.IGNORE)
                     .ifPresent(at -> mistakes.add(
                             at,
@@ -63,7 +71,7 @@ final class HaproxyBackendOverrideCollector {
                                 .ifPresent(at -> mistakes.add(
                                         at,
                                         "must be set in haproxy.cfg; an entry without backends accepts only check, sentinel,"
-                                                + " primary, standbys, maintenance or ignore")));
+                                                + " primary, standbys, maintenance, actions or ignore")));
         keys.located(RedisPrimarySchema.PRIMARY)
                 .filter(choice -> !choice.value().equals(RedisPrimarySchema.Choice.ROLE))
                 .ifPresent(at -> mistakes.add(
@@ -77,7 +85,8 @@ final class HaproxyBackendOverrideCollector {
                         keys.get(ServiceSchema.CHECK).map(_ -> check),
                         new PrimaryDetectionSettingsParser(lookup, mistakes).source(keys, check, List.of()),
                         keys.get(ServiceSchema.STANDBYS),
-                        keys.list(MaintenanceSchema.KEY)));
+                        keys.list(MaintenanceSchema.KEY),
+                        ActionsSchema.of(keys)));
     }
 
     Map<String, HaproxyBackendOverride> all() {

@@ -150,7 +150,8 @@ public final class RegistryAssembler {
                 allowShrink,
                 new DiscoveryRules(discovered.names(), discovered.harmless(), schedule, hosts(lookup)),
                 NodeForwardingConfig.NONE,
-                entries(lookup));
+                entries(lookup),
+                ActionsSchema.of(defaults));
     }
 
     public boolean followsHaproxy() {
@@ -236,7 +237,8 @@ public final class RegistryAssembler {
                 ReplicaTrafficPolicy.UNSAID,
                 Optional.empty(),
                 keys.has(ServiceSchema.BALANCE),
-                keys.get(ServiceSchema.STANDBYS));
+                keys.get(ServiceSchema.STANDBYS),
+                ActionsSchema.of(defaults).under(ActionsSchema.of(keys)));
     }
 
     private HealthCheckDefinition check(DecodedServiceEntry service, NodeLookup lookup) {

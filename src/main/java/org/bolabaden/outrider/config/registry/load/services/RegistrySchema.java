@@ -57,7 +57,9 @@ public final class RegistrySchema {
     static final Key<DecodedValuesByKey> DEFAULTS = Key.optional(
             "defaults",
             FixedKeyMappingSchema.of(
-                    "a mapping with check, http or tcp", List.of(CHECK, OF_HTTP, OF_TCP), fields -> fields),
+                    "a mapping with check, actions, http or tcp",
+                    List.of(CHECK, ActionsSchema.KEY, OF_HTTP, OF_TCP),
+                    fields -> fields),
             "What all services inherit.");
     static final Key<Boolean> ALLOW_SHRINK = ScalarSchemas.flag(
             "allow_shrink",

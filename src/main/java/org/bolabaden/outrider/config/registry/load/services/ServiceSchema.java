@@ -151,6 +151,7 @@ final class ServiceSchema {
                                 CHECK,
                                 STANDBYS,
                                 IGNORE,
+                                ActionsSchema.KEY,
                                 BackendProtocolSchema.TLS,
                                 DEPENDS_ON,
                                 MaintenanceSchema.KEY,
