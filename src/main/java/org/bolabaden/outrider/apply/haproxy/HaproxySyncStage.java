@@ -84,9 +84,10 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
         Optional<MasterSocket> master = settings.haproxy()
                 .masterSocket()
                 .map(address -> new MasterSocket(address, RuntimeSocket.DEFAULT_DEADLINE));
-        RuntimeSocket runtime = rendered || master.isEmpty()
+        RuntimeSocket unlimited = rendered || master.isEmpty()
                 ? new RuntimeSocket(socket)
                 : StaleSocketDetector.noticedBy(master.get(), socket);
+        RuntimeSocket runtime = unlimited.followed(settings.haproxy().followed());
         Optional<OldWorkerSessionLimitEnforcer> sweep = master.filter(
                         _ -> ours.stream().anyMatch(NodeSettings.Template::isBuiltinOrCopy))
                 .map(reachable -> new OldWorkerSessionLimitEnforcer(runtime, reachable, events));

@@ -4,12 +4,14 @@ import io.quarkus.runtime.Quarkus;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import org.bolabaden.outrider.apply.haproxy.socket.FollowingLimit;
 import org.bolabaden.outrider.apply.haproxy.socket.OpenAnswers;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.command.GettingStartedHint;
@@ -67,6 +69,11 @@ public final class RunCommand extends BaseCommand {
                         .generations()
                         .isEmpty()) {
             throw new IllegalStateException(GettingStartedHint.text(directory()));
+        }
+        NodeSettings.Haproxy proxy = settings.haproxy();
+        Optional<String> tooLarge = proxy.socket().filter(_ -> proxy.followed()).flatMap(FollowingLimit::refusal);
+        if (tooLarge.isPresent()) {
+            throw new IllegalStateException(tooLarge.get());
         }
         StateDirectoryLock lock = StateDirectoryLock.take(settings.stateDir());
         try {

@@ -24,6 +24,9 @@ import org.bolabaden.outrider.support.files.FileContent;
  * of the worker if that process is visible from here, then the files that we write for HAProxy.
  */
 public final class HaproxyConfigLocator {
+    // Reading a file takes eight times its size of the heap. The most servers that Outrider follows fit into this size.
+    private static final long LARGEST_HAND_WRITTEN = 8 << 20;
+
     private final Optional<Path> configured;
     private final List<Path> outputs;
     private final HaproxyCommandLineReader arguments;
@@ -164,7 +167,7 @@ public final class HaproxyConfigLocator {
     }
 
     /** Expands each directory as HAProxy does: to its {@code .cfg} files, sorted by name. */
-    private static List<Path> files(List<Path> named) throws IOException {
+    private List<Path> files(List<Path> named) throws IOException {
         List<Path> files = new ArrayList<>();
         for (Path path : named) {
             if (Files.isDirectory(path)) {
@@ -175,6 +178,19 @@ public final class HaproxyConfigLocator {
                 files.add(path);
             }
         }
+        if (!isRendered()) {
+            requireReadableSize(files);
+        }
         return files;
+    }
+
+    private static void requireReadableSize(List<Path> files) throws IOException {
+        long size = 0;
+        for (Path file : files) {
+            size += Files.size(file);
+        }
+        if (size > LARGEST_HAND_WRITTEN) {
+            throw new IOException("HAProxy's files have " + size + " bytes");
+        }
     }
 }

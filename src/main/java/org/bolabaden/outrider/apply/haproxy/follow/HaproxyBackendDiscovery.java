@@ -48,7 +48,7 @@ public final class HaproxyBackendDiscovery implements DiagnosticsProvider {
 
     private static Optional<ActualState> ask(String socket) {
         try {
-            return Optional.of(ActualState.read(new RuntimeSocket(socket)));
+            return Optional.of(ActualState.read(new RuntimeSocket(socket).followed(true)));
         } catch (IOException notThere) {
             // The applier says why, and keeps trying.
             return Optional.empty();

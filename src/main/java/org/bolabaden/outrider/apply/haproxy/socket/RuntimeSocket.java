@@ -22,7 +22,7 @@ public final class RuntimeSocket {
 
     private final String address;
     private final SocketExchange exchange;
-    private final StateTableReader stateTables = new StateTableReader(this);
+    private final StateTableReader stateTables;
 
     /**
      * Creates the runtime socket with the default deadline, without connecting.
@@ -47,8 +47,18 @@ public final class RuntimeSocket {
 
     /** Creates a runtime socket that talks through the given exchange, for simulations. */
     public RuntimeSocket(String address, SocketExchange exchange) {
+        this(address, exchange, false);
+    }
+
+    private RuntimeSocket(String address, SocketExchange exchange, boolean limited) {
         this.address = address;
         this.exchange = exchange;
+        this.stateTables = new StateTableReader(this, limited);
+    }
+
+    /** Returns a client of the same socket. If HAProxy is followed, its full readings fail past the {@link FollowingLimit}. */
+    public RuntimeSocket followed(boolean followed) {
+        return new RuntimeSocket(address, exchange, followed);
     }
 
     /**

@@ -51,6 +51,10 @@ public final class SocketAdminAccessStatus {
 
     public void failed(IOException why) {
         askedWorker = NO_WORKER;
+        if (why instanceof FollowingLimit.Exceeded exceeded) {
+            fault = exceeded.fault();
+            return;
+        }
         if (!met
                 && (why instanceof SocketTimeoutException || why instanceof UnreadableReplyException)
                 && socket.leadsToMaster()) {
@@ -92,13 +96,13 @@ public final class SocketAdminAccessStatus {
     }
 
     private static String title(SocketMisconfiguration fault) {
-        String state =
-                switch (fault.type()) {
-                    case OF_MASTER -> "the master socket";
-                    case MISSING -> "missing";
-                    case CLOSED -> "not accessible to Outrider's user";
-                    case BELOW_ADMIN -> "below level admin";
-                };
-        return SocketKind.RUNTIME.title() + " is " + state;
+        String socketIs = SocketKind.RUNTIME.title() + " is ";
+        return switch (fault.type()) {
+            case OF_MASTER -> socketIs + "the master socket";
+            case MISSING -> socketIs + "missing";
+            case CLOSED -> socketIs + "not accessible to Outrider's user";
+            case BELOW_ADMIN -> socketIs + "below level admin";
+            case TOO_LARGE -> "HAProxy is too large for Outrider to follow";
+        };
     }
 }

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.haproxy.socket;
 import java.io.IOException;
 
 /**
- * A mistake in the set-up of a socket of HAProxy. It keeps Outrider from steering, and does not tell whether HAProxy
+ * A mistake in the set-up of HAProxy or of its socket. It keeps Outrider from steering, and does not tell whether HAProxy
  * serves.
  *
  * @param why what was found
@@ -14,7 +14,8 @@ public record SocketMisconfiguration(Type type, String why, String next) {
         MISSING,
         CLOSED,
         OF_MASTER,
-        BELOW_ADMIN
+        BELOW_ADMIN,
+        TOO_LARGE
     }
 
     /** Thrown when a connection fails because of such a mistake. Its message has the remedy. */

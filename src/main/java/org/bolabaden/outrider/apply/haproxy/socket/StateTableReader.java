@@ -17,17 +17,34 @@ public final class StateTableReader {
     private static final List<String> NO_BACKEND = List.of("Can't find backend.");
     // Two workers may take turns for some 10 ms after a reload.
     private static final int ATTEMPTS = 4;
+    // A count of 50,000 servers keeps HAProxy busy for half a second, and only commands change a worker's number of
+    // servers.
+    private static final long SECONDS_BETWEEN_COUNTS = 600;
 
     private final RuntimeSocket socket;
+    private final boolean limited;
+    private volatile @Nullable Refusal refusal;
     private volatile @Nullable StateTableSizes known;
     private volatile boolean outdated;
 
-    StateTableReader(RuntimeSocket socket) {
+    private record Refusal(WorkerInfo worker, SocketMisconfiguration fault) {
+        boolean holdsFor(WorkerInfo now) {
+            return now.continues(worker) && now.uptimeSeconds() - worker.uptimeSeconds() < SECONDS_BETWEEN_COUNTS;
+        }
+    }
+
+    StateTableReader(RuntimeSocket socket, boolean limited) {
         this.socket = socket;
+        this.limited = limited;
     }
 
     /** Returns one worker's answers: {@code show info}, the states of all servers, and the statistics of backends and servers. */
     List<List<String>> all() throws IOException {
+        Refusal refused = refusal;
+        if (refused != null && refused.holdsFor(worker(socket.shortTables(StateTableSizes.INFO)))) {
+            throw new FollowingLimit.Exceeded(refused.fault());
+        }
+        refusal = null;
         try {
             for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
                 StateTableSizes last = known;
@@ -47,9 +64,18 @@ public final class StateTableReader {
 
     private Optional<List<List<String>>> all(StateTableSizes sizes) throws IOException {
         boolean atOnce = sizes.fitsBuffer();
-        Optional<List<List<String>>> read = atOnce
-                ? Optional.of(socket.tables(StateTableSizes.INFO, StateTableSizes.STATE, STATS))
-                : inPieces(sizes, sizes.bytes().keySet(), List.of(STATS));
+        Optional<List<List<String>>> read;
+        try {
+            read = atOnce
+                    ? Optional.of(socket.tables(StateTableSizes.INFO, StateTableSizes.STATE, STATS))
+                    : inPieces(sizes, sizes.bytes().keySet(), List.of(STATS));
+        } catch (Conversation.Oversized oversized) {
+            if (!limited) {
+                throw oversized;
+            }
+            // The next attempt counts the servers.
+            return Optional.empty();
+        }
         if (read.isEmpty()) {
             return read;
         }
@@ -61,6 +87,7 @@ public final class StateTableReader {
             return Optional.empty();
         }
         known = now;
+        requireWithinLimit(now.worker(), answers.getLast(), true);
         return read;
     }
 
@@ -74,8 +101,21 @@ public final class StateTableReader {
         if (answers.isEmpty() || worker(answers.get()).pid() != expected.pid()) {
             return Optional.empty();
         }
-        List<String> states = answers.get().get(1);
-        return Optional.of(states.isEmpty() ? List.of() : ServerState.parse(states));
+        return Optional.of(rows(answers.get()));
+    }
+
+    /**
+     * Returns the present states of these backends' servers in whichever worker answers, also past the {@link FollowingLimit}.
+     *
+     * @throws IOException if HAProxy does not answer in time
+     */
+    public List<ServerState> rows(Collection<String> backends) throws IOException {
+        Optional<List<List<String>>> answers = of(backends, List.of());
+        return answers.isEmpty() ? List.of() : rows(answers.get());
+    }
+
+    private static List<ServerState> rows(List<List<String>> answers) throws UnreadableReplyException {
+        return answers.get(1).isEmpty() ? List.of() : ServerState.parse(answers.get(1));
     }
 
     /** Returns the answers to {@code show info}, for these backends' states, and to the further questions; empty after a reload. */
@@ -84,12 +124,34 @@ public final class StateTableReader {
         return inPieces(last == null ? survey() : last, backends, further);
     }
 
-    private StateTableSizes survey() throws IOException {
-        List<List<String>> answers = socket.tables(StateTableSizes.INFO, STATS, "show backend");
-        StateTableSizes sizes = StateTableSizes.estimated(worker(answers), answers.getLast(), answers.get(1));
+    /** Learns the sizes by commands on which a hang-up does no harm. */
+    StateTableSizes survey() throws IOException {
+        List<List<String>> answers;
+        try {
+            answers = socket.tables(StateTableSizes.INFO, STATS, "show backend");
+        } catch (Conversation.Oversized oversized) {
+            List<String> lines = oversized.beginning();
+            int infoEnd = Math.max(0, lines.indexOf(""));
+            requireWithinLimit(worker(List.of(lines.subList(0, infoEnd))), lines.subList(infoEnd, lines.size()), false);
+            throw oversized;
+        }
+        WorkerInfo worker = worker(answers);
+        requireWithinLimit(worker, answers.get(1), true);
+        StateTableSizes sizes = StateTableSizes.estimated(worker, answers.getLast(), answers.get(1));
         known = sizes;
         outdated = false;
         return sizes;
+    }
+
+    private void requireWithinLimit(WorkerInfo worker, List<String> stats, boolean whole) throws IOException {
+        if (limited && stats.size() > FollowingLimit.MAX) {
+            Optional<SocketMisconfiguration> fault = FollowingLimit.fault(
+                    StateTableSizes.countServers(stats), StateTableSizes.countBackends(stats), whole);
+            if (fault.isPresent()) {
+                refusal = new Refusal(worker, fault.get());
+                throw new FollowingLimit.Exceeded(fault.get());
+            }
+        }
     }
 
     private Optional<List<List<String>>> inPieces(

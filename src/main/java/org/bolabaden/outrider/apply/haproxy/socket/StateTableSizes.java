@@ -17,9 +17,8 @@ import java.util.Map;
  * that has died during a stall, and drops the rest of the line.
  *
  * @param bytes the length of each backend's rows, in HAProxy's order
- * @param servers the number of all rows
  */
-record StateTableSizes(WorkerInfo worker, Map<String, Integer> bytes, int servers) {
+record StateTableSizes(WorkerInfo worker, Map<String, Integer> bytes) {
     static final String INFO = "show info";
     static final String STATE = "show servers state";
     static final int HEADER_LINES = 2;
@@ -53,7 +52,7 @@ record StateTableSizes(WorkerInfo worker, Map<String, Integer> bytes, int server
         // "show stat" may leave out a disabled backend, which then gets a line of its own.
         estimates.replaceAll((_, size) -> size == 0 ? BUFFER : size);
         estimates.keySet().removeIf(name -> !ServerRef.isName(name));
-        return new StateTableSizes(worker, estimates, countServers(stats));
+        return new StateTableSizes(worker, estimates);
     }
 
     /** Counts the servers' rows in the answer to {@code show stat}. */
@@ -61,6 +60,10 @@ record StateTableSizes(WorkerInfo worker, Map<String, Integer> bytes, int server
         return (int) stats.stream()
                 .filter(row -> row.indexOf(',') > 0 && !row.startsWith("#") && !isOfBackend(row))
                 .count();
+    }
+
+    static int countBackends(List<String> stats) {
+        return (int) stats.stream().filter(StateTableSizes::isOfBackend).count();
     }
 
     private static boolean isOfBackend(String statsRow) {
@@ -81,7 +84,7 @@ record StateTableSizes(WorkerInfo worker, Map<String, Integer> bytes, int server
             }
         }
         sizes.keySet().removeIf(name -> !ServerRef.isName(name));
-        return new StateTableSizes(worker, sizes, rows.size());
+        return new StateTableSizes(worker, sizes);
     }
 
     /** Returns true if the table of all backends can be asked for at once. */

@@ -11,6 +11,7 @@ import org.bolabaden.outrider.apply.haproxy.desired.AllowedActions;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ClockAndSleeper;
+import org.bolabaden.outrider.apply.haproxy.socket.FollowingLimit;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.SocketAdminAccessStatus;
 import org.bolabaden.outrider.apply.haproxy.socket.SocketMisconfiguration;
@@ -65,6 +66,7 @@ public final class HaproxyReconcileLoop implements Stage {
     private final StartupTrafficGate startWait;
     private @Nullable PendingDesiredState current;
     private boolean met;
+    private boolean stoodBack;
     private long outdated;
     private boolean tried;
     private boolean proven;
@@ -228,15 +230,34 @@ public final class HaproxyReconcileLoop implements Stage {
             if (sharesReadings()) {
                 sharedReading.order(ticks.nanos() + schedule.nanosToFullPass());
             }
+        } catch (FollowingLimit.Exceeded tooLarge) {
+            standBack(tooLarge);
         } catch (IOException gone) {
             lost(gone);
         }
     }
 
+    /** Leaves a HAProxy that has outgrown the limit as a stop does. A new worker may have loaded our changes from a state file. */
+    private void standBack(FollowingLimit.Exceeded tooLarge) {
+        if (!stoodBack) {
+            // The reload that brought the servers may have been logged as a timeout.
+            unreachable.ends();
+            try {
+                if (withheld.isEmpty()) {
+                    stateSync.standBack();
+                }
+                stoodBack = true;
+            } catch (IOException silent) {
+                // The next turn tries again.
+            }
+        }
+        lost(tooLarge);
+    }
+
     /** Returns the nanoseconds until HAProxy must next be polled: for its pid, for its full state, or as a retry. */
     long timeToNextRun() {
         if (!up) {
-            return HaproxyPollSchedule.RETRY;
+            return stoodBack ? HaproxyPollSchedule.FULL_PASS : HaproxyPollSchedule.RETRY;
         }
         if (sharesReadings()) {
             return schedule.nanosToOwnReading();
@@ -310,6 +331,7 @@ public final class HaproxyReconcileLoop implements Stage {
             outdated = meeting.met(found);
             current = upToDate(current);
         }
+        stoodBack = false;
         notice(found.worker());
         boolean replay = schedule.isReplaying();
         schedule.readInFull(found.servers().size());

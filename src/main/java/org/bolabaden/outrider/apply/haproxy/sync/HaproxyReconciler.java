@@ -416,18 +416,38 @@ final class HaproxyReconciler {
 
     /** Ends the holds, the weights and the pauses of checks that nothing would end once Outrider has stopped. */
     void handBack() throws IOException {
+        endHolds();
+        if (actual != null && !changed.weightResets(actual).isEmpty()) {
+            resetWeights(refresh());
+        }
+    }
+
+    /** Hands back a HAProxy that is too large for a full reading. */
+    void standBack() throws IOException {
+        ActualState last = actual;
+        if (last != null) {
+            endHolds();
+            Set<String> weighted = new LinkedHashSet<>();
+            changed.weightResets(last)
+                    .forEach(reset -> weighted.add(reset.server().backend()));
+            resetWeights(last.with(weighted, socket.stateTables().rows(weighted)));
+            holds.forget();
+        }
+    }
+
+    private void endHolds() throws IOException {
         List<RuntimeApiCommand> todo = new ArrayList<>(holds.handBack());
         todo.addAll(sender.resumptions());
         if (!todo.isEmpty()) {
             socket.send(todo);
         }
-        if (actual != null && !changed.weightResets(actual).isEmpty()) {
-            ActualState now = refresh();
-            sender.send(changed.weightResets(now), now);
-            // HAProxy would otherwise also reset a weight that the operator has set since the last reading.
-            atOurEnd.leave(List.of(), now);
-            earlier.file().ifPresent(saved -> saved.save(changed.handWritten()));
-        }
+    }
+
+    private void resetWeights(ActualState now) throws IOException {
+        sender.send(changed.weightResets(now), now);
+        // HAProxy would otherwise also reset a weight that the operator has set since the last reading.
+        atOurEnd.leave(List.of(), now);
+        earlier.file().ifPresent(saved -> saved.save(changed.handWritten()));
     }
 
     private void anotherWorker() {

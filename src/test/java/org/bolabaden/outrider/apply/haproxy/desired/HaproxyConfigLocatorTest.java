@@ -54,6 +54,19 @@ class HaproxyConfigLocatorTest {
     }
 
     @Test
+    void handWrittenFilesThatTogetherWouldFillTheHeapAreNotRead() throws IOException {
+        Path folder = Files.createDirectory(directory.resolve("more"));
+        Files.writeString(folder.resolve("1.cfg"), "#".repeat(5 << 20));
+        assertThat(files(Optional.of(folder), List.of()).read(NEW).text().length())
+                .isGreaterThan(5 << 20);
+
+        Files.writeString(folder.resolve("2.cfg"), "#".repeat(5 << 20));
+
+        assertThat(files(Optional.of(folder), List.of()).read(NEW).text().length())
+                .isZero();
+    }
+
+    @Test
     void aFileThatWasChangedSinceTheWorkerStartedIsNotWhatItRunsWith() throws IOException {
         Path file = written("haproxy.cfg", "text");
 
