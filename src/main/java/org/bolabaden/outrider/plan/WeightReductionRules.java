@@ -12,6 +12,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.Percent;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.health.verdicts.HealthVerdictReason;
+import org.bolabaden.outrider.health.weights.PoolWeightAdjustments;
 import org.bolabaden.outrider.health.weights.ReducedWeight;
 
 /** The rules that lower a weight. A server has one share: the controller's, or that of its slow start if that is smaller. Pure. */
@@ -109,19 +110,24 @@ final class WeightReductionRules {
                         .mapToInt(server -> server.weight().value())
                         .max()
                         .orElseThrow());
-        Optional<String> overload = pool.input().shares(pool.service()).overloaded();
+        PoolWeightAdjustments shares = pool.input().shares(pool.service());
         return servers.stream()
-                .map(server -> server.hasWeight() ? weighed(server, scale, overload) : server)
+                .map(server -> server.hasWeight() ? weighed(server, scale, shares) : server)
                 .toList();
     }
 
-    private static ServerPlan weighed(ServerPlan server, int scale, Optional<String> overload) {
+    private static ServerPlan weighed(ServerPlan server, int scale, PoolWeightAdjustments shares) {
         Weight full = new Weight(scale * server.weight().value());
         ServerPlan weighed = server.share()
                 .map(part ->
                         server.weighing(part.percent().of(full), server.share()).because(part.why()))
                 .orElseGet(() -> scale == 1 ? server : server.weighing(full, Optional.empty()));
-        return overload.map(why -> weighed.because("the pool is overloaded: " + why))
+        ServerPlan explained = Optional.ofNullable(
+                        shares.kept().get(server.backend().id()))
+                .map(weighed::because)
                 .orElse(weighed);
+        return shares.overloaded()
+                .map(why -> explained.because("the pool is overloaded: " + why))
+                .orElse(explained);
     }
 }

@@ -18,6 +18,7 @@ import org.bolabaden.outrider.support.observe.ResponseTimes;
  * @param responses those of the services of all providers, by their full names in Traefik
  */
 record TraefikServiceCounters(Map<String, OfService> services, Map<String, ResponseCounts> responses) {
+    private static final String CLIENT_LEFT = "499";
     private static final String REQUESTS = "traefik_service_requests_total";
     private static final String SECONDS = "traefik_service_request_duration_seconds_sum";
     private static final String RESPONSES = "traefik_service_request_duration_seconds_count";
@@ -89,14 +90,18 @@ record TraefikServiceCounters(Map<String, OfService> services, Map<String, Respo
         long count = (long) durations.value();
         return durations.name().equals(SECONDS)
                 ? new ResponseTimes(0, 0, Double.isFinite(durations.value()) ? durations.value() : 0, 0)
-                : new ResponseTimes(count, durations.label("code").startsWith("4") ? count : 0, 0, 0);
+                : new ResponseTimes(count, isRejection(durations.label("code")) ? count : 0, 0, 0);
+    }
+
+    private static boolean isRejection(String code) {
+        return code.startsWith("4") && !code.equals(CLIENT_LEFT);
     }
 
     /** Traefik counts a request when it ends, with the code 499 if the visitor has left, and with 0 after an upgrade. */
     private static ResponseCounts responses(Sample requests) {
         String code = requests.label("code");
         long count = (long) requests.value();
-        if (code.equals("499")) {
+        if (code.equals(CLIENT_LEFT)) {
             return new ResponseCounts(0, 0, count, 0);
         }
         return code.startsWith("5") ? new ResponseCounts(0, count, 0, 0) : new ResponseCounts(count, 0, 0, 0);

@@ -48,6 +48,11 @@ public record OutlierDetectionResult(
                         .service(service));
     }
 
+    /** Returns the service's backends that must keep their load, because the others have refused it. */
+    Set<BackendId> kept(ServiceName service) {
+        return shares.getOrDefault(service, PoolWeightAdjustments.NONE).kept().keySet();
+    }
+
     private Optional<String> spillover(ServiceName service) {
         return shares.getOrDefault(service, PoolWeightAdjustments.NONE).localShares();
     }

@@ -268,7 +268,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
             asking.keySet().remove(service);
         }
         watch.allow(inputs.balancing().apply(twins.service()).ejections());
-        watch.judge(twins, now);
+        watch.judge(twins, outliers.kept(service), now);
         if (watch.wantsFrontPages() && !asking.containsKey(service)) {
             asking.put(service, FrontPageProbeResults.ask(twins, inputs.prober(), now));
         }

@@ -95,11 +95,14 @@ final class OutlierDetector {
     /**
      * Decides which backends are suspected or ejected. The evidence is the outcomes
      * of visitors' requests, and of Outrider's own requests for the front page.
+     *
+     * @param needed the backends whose load their twins have refused; none of them is suspected
      */
-    void judge(HealthyUndrainedBackends twins, Instant now) {
+    void judge(HealthyUndrainedBackends twins, Set<BackendId> needed, Instant now) {
+        suspicions.keySet().removeAll(needed);
         forgetWhatChecksExplain(twins, now);
         if (recent.hasFailures() || !suspicions.isEmpty() || now.isBefore(middlewareSuspectUntil)) {
-            weighFailures(twins, now);
+            weighFailures(twins, needed, now);
         } else {
             suspiciousSince = Optional.empty();
             wantsFrontPages = false;
@@ -107,7 +110,7 @@ final class OutlierDetector {
         }
     }
 
-    private void weighFailures(HealthyUndrainedBackends twins, Instant now) {
+    private void weighFailures(HealthyUndrainedBackends twins, Set<BackendId> needed, Instant now) {
         Set<BackendId> serving = serving(twins);
         boolean blocked = now.isBefore(middlewareSuspectUntil)
                 && serving.size() > 1
@@ -125,7 +128,7 @@ final class OutlierDetector {
                 && (blocked || hasNewFailures(twins))
                 && now.isAfter(pages.asked().plus(BETWEEN_FRONT_PAGES));
         twins.up().stream()
-                .filter(backend -> !twins.doubted().contains(backend.id()))
+                .filter(backend -> !twins.doubted().contains(backend.id()) && !needed.contains(backend.id()))
                 .forEach(backend -> suspicions.compute(
                         backend.id(),
                         (_, before) -> next(backend, before, twins, now).orElse(null)));

@@ -76,8 +76,11 @@ record OutlierReport(
                         .reason("its check passes, but " + is.get(backend))));
         ejections
                 .ended()
-                .forEach(backend -> events.add(about(backend, Event.info("backend_readmitted"))
-                        .reason("it no longer fails more than the other copies, so its ejection has ended")));
+                .forEach(
+                        backend -> events.add(
+                                about(backend, Event.info("backend_readmitted"))
+                                        .reason(
+                                                "its ejection has ended: it no longer fails more than the other copies, or they refuse its load")));
         return events;
     }
 

@@ -82,6 +82,10 @@ final class PoolWeightTracker {
             return twins.service().route().isPresent();
         }
 
+        boolean isEjected(BackendId backend) {
+            return suspicions.get(backend) instanceof OutlierState.Ejection;
+        }
+
         boolean prefers(Backend backend) {
             return backend.local() && (localFirst || hasLabels());
         }
@@ -113,6 +117,7 @@ final class PoolWeightTracker {
                 weighed.stream().map(backend -> member(backend, facts)).toList();
         shares = controller.step(
                 members,
+                facts.twins().ids().stream().filter(facts::isEjected).collect(Collectors.toSet()),
                 facts.rules(),
                 found,
                 Duration.between(steppedAt, now),
@@ -125,7 +130,7 @@ final class PoolWeightTracker {
             sharedLatelyUntil = now.plus(READY_TO_SHARE);
         } else if (facts.hasLabels() && weighed.stream().anyMatch(Backend::local)) {
             // The label's router has all visitors again, whatever the weights are.
-            shares = new PoolWeightAdjustments(Map.of(), Optional.empty(), shares.overloaded());
+            shares = new PoolWeightAdjustments(Map.of(), Optional.empty(), shares.overloaded(), shares.kept());
         }
         several = members.size() > 1;
         allBusy =
@@ -237,7 +242,7 @@ final class PoolWeightTracker {
     private static Stream<Backend> weighable(Facts facts) {
         Service service = facts.twins().service();
         List<Backend> up = facts.twins().up().stream()
-                .filter(backend -> !(facts.suspicions().get(backend.id()) instanceof OutlierState.Ejection))
+                .filter(backend -> !facts.isEjected(backend.id()))
                 .toList();
         boolean fixed = service.copies().takesTurns()
                 || (facts.hasLabels() && !facts.canShare() && up.stream().anyMatch(Backend::local));
@@ -259,6 +264,7 @@ final class PoolWeightTracker {
                         .map(OutlierState::evidence),
                 outcomes.answered(),
                 leftToChecks ? 0 : outcomes.failed(),
+                outcomes.unanswered(),
                 outcomes.times(),
                 Math.max(
                         0, facts.haproxy().getOrDefault(id, ResponseCounts.NONE).waiting()));

@@ -10,13 +10,23 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
  * @param lowered the servers that keep only a part of their weight
  * @param localShares why the local servers share their visitors with the others; empty while they keep up
  * @param overloaded the evidence that no server has room; empty if one has
+ * @param kept why each of these servers keeps its load although it is slow or fails
  */
 public record PoolWeightAdjustments(
-        Map<BackendId, ReducedWeight> lowered, Optional<String> localShares, Optional<String> overloaded) {
+        Map<BackendId, ReducedWeight> lowered,
+        Optional<String> localShares,
+        Optional<String> overloaded,
+        Map<BackendId, String> kept) {
     public static final PoolWeightAdjustments NONE =
             new PoolWeightAdjustments(Map.of(), Optional.empty(), Optional.empty());
 
     public PoolWeightAdjustments {
         lowered = Map.copyOf(lowered);
+        kept = Map.copyOf(kept);
+    }
+
+    public PoolWeightAdjustments(
+            Map<BackendId, ReducedWeight> lowered, Optional<String> localShares, Optional<String> overloaded) {
+        this(lowered, localShares, overloaded, Map.of());
     }
 }

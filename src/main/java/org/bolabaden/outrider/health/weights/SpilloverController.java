@@ -55,7 +55,7 @@ final class SpilloverController {
         queuedFor = load.queue().isPresent() ? queuedFor + Math.min(elapsed, LASTING / 2) : 0;
         boolean watched = known.finding() != LocalQueueingEvidence.Finding.UNWATCHED;
         if (shares.isEmpty()) {
-            reason(load, known).ifPresent(why -> begin(load, why));
+            reason(load, known).filter(_ -> !noRoom).ifPresent(why -> begin(load, why));
             return shares;
         }
         if (watched) {

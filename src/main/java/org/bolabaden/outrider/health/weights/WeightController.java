@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -38,6 +39,7 @@ import org.bolabaden.outrider.config.registry.values.Percent;
  *
  * <p>The fastest server is not trusted to be the best. No peer counts as faster than the pool's {@link BaselineLatency}. The baseline leaves
  * out a peer that is far faster than that, one with many more errors, and {@link CanaryOverloadGuard}.
+ * Nor is a quick refusal spare capacity: {@link RefusalGuard} undoes any shift of load that brings more 4xx or 5xx.
  *
  * <p>{@link SpilloverController} starts and ends the spillover from local servers. Behind Traefik, whose figures come too late to follow a
  * queue, the proxy then goes by the open requests, and {@link SpilloverLimit} protects the other servers.
@@ -64,6 +66,7 @@ public final class WeightController {
 
     private final Map<BackendId, ServerWeightState> servers = new HashMap<>();
     private final SpilloverController preference = new SpilloverController();
+    private final RefusalGuard refusals = new RefusalGuard();
     private final BaselineLatency normalLatency = new BaselineLatency();
     private final Ewma rate = new Ewma();
     private final Ewma elsewhere = new Ewma();
@@ -84,20 +87,27 @@ public final class WeightController {
     /**
      * Takes what has happened since the last step. A server that is not among the members starts afresh when it returns.
      *
+     * @param ejected the servers that are no members because outlier detection has ejected them
      * @param delay how long the proxy takes to apply a weight
      */
     public PoolWeightAdjustments step(
             List<ServerTrafficSample> members,
+            Set<BackendId> ejected,
             Rules rules,
             LocalQueueingEvidence queue,
             Duration sinceLast,
             Duration delay) {
         double elapsed = Math.max(1, sinceLast.toNanos()) / 1e9;
+        double lag = Math.max(elapsed, delay.toNanos() / 1e9);
         record(members, elapsed);
+        Map<BackendId, String> kept =
+                refusals.step(members, LoadShift.of(shares, members, ejected, queue.spread(), lag), elapsed);
         List<ServerTrafficSample> locals =
                 members.stream().filter(ServerTrafficSample::preferred).toList();
         boolean prefers = !locals.isEmpty() && locals.size() < members.size();
-        boolean noRoom = !lenders.isEmpty() && lenders.values().stream().allMatch(SpilloverLimit::isUsedUp);
+        boolean refused = locals.stream().map(ServerTrafficSample::id).anyMatch(kept::containsKey);
+        boolean noRoom =
+                refused || (!lenders.isEmpty() && lenders.values().stream().allMatch(SpilloverLimit::isUsedUp));
         Optional<String> localShares =
                 prefers ? preference.next(localLoad(locals, rules), queue, noRoom, elapsed) : Optional.empty();
         Map<BackendId, ReducedWeight> lowered;
@@ -106,10 +116,10 @@ public final class WeightController {
         } else {
             lenders.clear();
             List<ServerTrafficSample> serving = prefers && localShares.isEmpty() && standBy(members) ? locals : members;
-            steer(serving, rules, elapsed, Math.max(elapsed, delay.toNanos() / 1e9));
+            steer(serving, kept.keySet(), rules, elapsed, lag);
             lowered = CanaryOverloadGuard.protect(serving, lowered());
         }
-        shares = new PoolWeightAdjustments(lowered, localShares, overload(members, elapsed));
+        shares = new PoolWeightAdjustments(lowered, localShares, overload(members, elapsed), kept);
         return shares;
     }
 
@@ -180,7 +190,8 @@ public final class WeightController {
                 .reduce(PoolRequestTotals.NONE, PoolRequestTotals::plus);
     }
 
-    private void steer(List<ServerTrafficSample> serving, Rules rules, double elapsed, double delay) {
+    private void steer(
+            List<ServerTrafficSample> serving, Set<BackendId> kept, Rules rules, double elapsed, double delay) {
         if (serving.size() < 2) {
             serving.forEach(member -> server(member).restore());
             return;
@@ -197,7 +208,9 @@ public final class WeightController {
                 rules, trickle, rate() / all.shares(), tight ? MAX_CAUTION : caution, shedding, elapsed, delay);
         for (int at = 0; at < serving.size(); at++) {
             ServerTrafficSample member = serving.get(at);
-            if (server(member).steer(all.without(parts.get(at)), member.suspicion(), step)) {
+            if (kept.contains(member.id())) {
+                server(member).restore();
+            } else if (server(member).steer(all.without(parts.get(at)), member.suspicion(), step)) {
                 caution = Math.min(2 * caution, MAX_CAUTION);
             }
         }

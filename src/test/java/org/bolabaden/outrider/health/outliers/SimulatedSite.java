@@ -67,7 +67,7 @@ final class SimulatedSite {
     private void look() {
         HealthyUndrainedBackends twins =
                 new HealthyUndrainedBackends(TestBackends.service(backends), up().toList(), Set.of());
-        watch.judge(twins, now);
+        watch.judge(twins, steered.shares().kept().keySet(), now);
         steered.step(
                 new PoolWeightTracker.Facts(
                         twins,

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.health.weights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +45,32 @@ class DrawnFarmsTest {
 
         assertThat(worse).hasSizeLessThanOrEqualTo(RESULTS.size() / 50).noneMatch(result -> result.ratio() > 1.25);
         assertThat(mean).isLessThan(0.8);
+    }
+
+    /** The same farms for five minutes or more, with limits that leave their servers up to half as much again as their usual load. */
+    @Test
+    void serversWithLimitsRefuseHardlyMoreThanWithoutSteering() {
+        double[] added = RESULTS.stream()
+                .filter(result ->
+                        result.farm().fault().servers() > 0 && result.farm().rate() < 200)
+                .mapToDouble(result -> addedLoss(result.farm().lasting(300), result.seed()))
+                .sorted()
+                .toArray();
+        long overOnePercent =
+                DoubleStream.of(added).filter(share -> share > 0.01).count();
+        System.out.printf(
+                "%d farms with limits: steering loses over 1%% more requests in %d, and %.1f%% more at worst%n",
+                added.length, overOnePercent, 100 * added[added.length - 1]);
+
+        assertThat(overOnePercent).isLessThanOrEqualTo(added.length / 10);
+        assertThat(added[added.length - 1]).isLessThan(0.06);
+    }
+
+    /** Returns how much more of its requests the farm loses when steered. A small rise can hide in a large background of 404. */
+    private static double addedLoss(Farm farm, long seed) {
+        Refusals refusals = Refusals.drawn(farm, seed);
+        return new FarmRun(farm, refusals, false).steered(seed).failedShare()
+                - new FarmRun(farm, refusals, false).alone(seed).failedShare();
     }
 
     @Test

@@ -76,6 +76,14 @@ public record Farm(
                 seconds);
     }
 
+    /** Returns this farm with a run of at least so many seconds, in which a lasting fault lasts on. */
+    Farm lasting(double least) {
+        double longer = Math.max(least, seconds);
+        double until = fault.until() < seconds ? fault.until() : longer;
+        Fault lasting = new Fault(fault.servers(), fault.factor(), fault.failing(), fault.from(), until);
+        return new Farm(servers, workers, rate, page, spread, balancers, leastconn, lasting, longer);
+    }
+
     private static double between(SplittableRandom random, double least, double most) {
         return Math.exp(random.nextDouble(Math.log(least), Math.log(most)));
     }

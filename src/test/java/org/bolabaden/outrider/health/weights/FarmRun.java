@@ -14,21 +14,35 @@ public final class FarmRun {
     /** A failed request counts as this many seconds, and no request as more: by then its visitor has left. */
     public static final double PATIENCE = 5;
 
+    private static final double REFUSAL = 0.001;
+
     private final Farm farm;
     private final List<SimulatedBalancer> balancers;
     private final List<PriorityQueue<Double>> workersFreeAt;
     private final PriorityQueue<Answer> coming = new PriorityQueue<>(Comparator.comparingDouble(Answer::at));
     private final List<Moment> moments = new ArrayList<>();
+    private final Refusals refusals;
+    private final List<Refusals.Limiter> limiters;
+    private final int[] open;
     private double waited;
     private int requests;
     private int failed;
 
-    private record Answer(double at, Farm.Request request, int server, boolean failed) {}
+    private record Answer(double at, Farm.Request request, int server, int status) {}
 
     /** The first balancer at one step. */
     record Moment(double at, int[] weights, PoolWeightAdjustments shares) {}
 
     private FarmRun(Farm farm, boolean firstIsLocal) {
+        this(farm, Refusals.NONE, firstIsLocal);
+    }
+
+    FarmRun(Farm farm, Refusals refusals, boolean firstIsLocal) {
+        this.refusals = refusals;
+        limiters = IntStream.range(0, farm.servers())
+                .mapToObj(server -> refusals.new Limiter(farm, server))
+                .toList();
+        open = new int[farm.servers()];
         this.farm = farm;
         balancers = Stream.generate(() -> new SimulatedBalancer(farm, firstIsLocal))
                 .limit(farm.balancers())
@@ -39,7 +53,7 @@ public final class FarmRun {
     }
 
     public static FarmRun alone(Farm farm, long seed) {
-        return new FarmRun(farm, false).run(farm.requests(seed), Double.POSITIVE_INFINITY);
+        return new FarmRun(farm, false).alone(seed);
     }
 
     public static FarmRun steered(Farm farm, long seed) {
@@ -47,12 +61,24 @@ public final class FarmRun {
     }
 
     static FarmRun steered(Farm farm, List<Farm.Request> requests, boolean firstIsLocal) {
-        return new FarmRun(farm, firstIsLocal).run(requests, farm.rate() / farm.balancers() < 5 ? 1 : 0.1);
+        return new FarmRun(farm, firstIsLocal).steered(requests);
+    }
+
+    FarmRun alone(long seed) {
+        return run(farm.requests(seed), Double.POSITIVE_INFINITY);
+    }
+
+    FarmRun steered(long seed) {
+        return steered(farm.requests(seed));
+    }
+
+    private FarmRun steered(List<Farm.Request> all) {
+        return run(all, farm.rate() / farm.balancers() < 5 ? 1 : 0.1);
     }
 
     /** Runs with readings and weights that take as long as Traefik's do. */
-    static FarmRun steeredSlowly(Farm farm, long seed) {
-        return new FarmRun(farm, false).run(farm.requests(seed), 2);
+    FarmRun steeredSlowly(long seed) {
+        return run(farm.requests(seed), 2);
     }
 
     private FarmRun run(List<Farm.Request> all, double pace) {
@@ -73,25 +99,37 @@ public final class FarmRun {
 
     private void send(Farm.Request request) {
         int server = balancers.get(request.balancer()).choose();
-        double start = Math.max(request.at(), workersFreeAt.get(server).remove());
-        double end = start + farm.cost(request, server, start);
-        boolean fails = farm.fails(request, server, start);
-        workersFreeAt.get(server).add(end);
-        coming.add(new Answer(end, request, server, fails));
+        Answer answer = limiters.get(server).admits(request.at(), open[server])
+                ? work(request, server)
+                : new Answer(request.at() + REFUSAL, request, server, refusals.status());
+        double end = answer.at();
+        open[server]++;
+        coming.add(answer);
         if (request.at() >= farm.fault().from()) {
-            boolean lost = fails || end - request.at() > PATIENCE;
+            boolean lost = answer.status() != 200 || end - request.at() > PATIENCE;
             requests++;
             failed += lost ? 1 : 0;
             waited += lost ? PATIENCE : end - request.at();
         }
     }
 
+    private Answer work(Farm.Request request, int server) {
+        if (1 - request.luck() < refusals.notFound().applyAsDouble(request.at())) {
+            return new Answer(request.at() + REFUSAL, request, server, 404);
+        }
+        double start = Math.max(request.at(), workersFreeAt.get(server).remove());
+        double end = start + farm.cost(request, server, start);
+        workersFreeAt.get(server).add(end);
+        return new Answer(end, request, server, farm.fails(request, server, start) ? 500 : 200);
+    }
+
     private void answerUntil(double time) {
         while (!coming.isEmpty() && coming.peek().at() <= time) {
             Answer answer = coming.remove();
+            open[answer.server()]--;
             balancers
                     .get(answer.request().balancer())
-                    .answered(answer.server(), answer.at() - answer.request().at(), answer.failed());
+                    .answered(answer.server(), answer.at() - answer.request().at(), answer.status());
         }
     }
 
@@ -102,6 +140,10 @@ public final class FarmRun {
 
     public int failed() {
         return failed;
+    }
+
+    double failedShare() {
+        return (double) failed / Math.max(1, requests);
     }
 
     List<Moment> between(double from, double until) {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.observe.ResponseTimes;
@@ -56,8 +57,8 @@ class FastServersTest {
 
     @Test
     void aCanaryGetsLessThanTwiceItsShareWhileTheOthersFail() {
-        ServerTrafficSample failing =
-                new ServerTrafficSample(id("old"), 95, false, false, Optional.empty(), 50, 50, ResponseTimes.NONE, 0);
+        ServerTrafficSample failing = new ServerTrafficSample(
+                id("old"), 95, false, false, Optional.empty(), 50, 50, 0, ResponseTimes.NONE, 0);
 
         double left = 0.95
                 * aMinuteOf(failing, server("new", 5, 40))
@@ -81,6 +82,7 @@ class FastServersTest {
                 Optional.empty(),
                 100,
                 0,
+                0,
                 new ResponseTimes(100, 0, millis / 10.0, 0),
                 0);
     }
@@ -90,6 +92,7 @@ class FastServersTest {
         for (int second = 0; second < 60; second++) {
             last = controller.step(
                     List.of(eachSecond),
+                    Set.of(),
                     SimulatedBalancer.DEFAULTS,
                     LocalQueueingEvidence.UNWATCHED,
                     Duration.ofSeconds(1),

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.health.weights;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.haproxy.traffic.ResponseTimeMovingAverage;
 import org.bolabaden.outrider.config.registry.TestBackends;
@@ -28,6 +29,7 @@ final class SimulatedBalancer {
         int open;
         long responses;
         long failed;
+        long rejected;
         long sum;
         ResponseTimeMovingAverage read = ResponseTimeMovingAverage.NONE;
 
@@ -36,8 +38,8 @@ final class SimulatedBalancer {
         }
 
         ServerTrafficSample news(boolean local, boolean tellsWaiting) {
-            ResponseTimeMovingAverage now =
-                    new ResponseTimeMovingAverage(responses, 0, Math.ceilDiv(sum, Math.clamp(responses, 1, 512)));
+            ResponseTimeMovingAverage now = new ResponseTimeMovingAverage(
+                    responses, rejected, Math.ceilDiv(sum, Math.clamp(responses, 1, 512)));
             ResponseTimes times = now.since(read, 0, 1);
             ServerTrafficSample news = new ServerTrafficSample(
                     id,
@@ -47,6 +49,7 @@ final class SimulatedBalancer {
                     Optional.empty(),
                     times.responses() - failed,
                     failed,
+                    0,
                     times,
                     tellsWaiting ? open : 0);
             read = now;
@@ -83,11 +86,12 @@ final class SimulatedBalancer {
         return leastconn && server.open > 0 ? (server.open + 1.0) / server.weight : 0;
     }
 
-    void answered(int number, double seconds, boolean failed) {
+    void answered(int number, double seconds, int status) {
         Server server = servers.get(number);
         server.open--;
         server.responses++;
-        server.failed += failed ? 1 : 0;
+        server.failed += status / 100 == 5 ? 1 : 0;
+        server.rejected += status / 100 == 4 ? 1 : 0;
         server.sum += Math.round(seconds * 1e3) - (server.responses > 512 ? Math.ceilDiv(server.sum, 512) : 0);
     }
 
@@ -98,7 +102,7 @@ final class SimulatedBalancer {
         List<ServerTrafficSample> news = servers.stream()
                 .map(server -> server.news(firstIsLocal && server == servers.getFirst(), prompt))
                 .toList();
-        decided = controller.step(news, DEFAULTS, LocalQueueingEvidence.UNWATCHED, elapsed, Duration.ZERO);
+        decided = controller.step(news, Set.of(), DEFAULTS, LocalQueueingEvidence.UNWATCHED, elapsed, Duration.ZERO);
         for (Server server : servers) {
             ReducedWeight share = (prompt ? decided : before).lowered().get(server.id);
             server.weight = share == null ? 100 : share.percent().points();

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.TestBackends;
@@ -46,7 +47,7 @@ class WeightControllerTest {
 
     @Test
     void aSlowServerIsSparedAtTraefiksPaceToo() {
-        FarmRun run = FarmRun.steeredSlowly(farm(8, 1, 6, 0), 1);
+        FarmRun run = new FarmRun(farm(8, 1, 6, 0), Refusals.NONE, false).steeredSlowly(1);
 
         assertThat(meanWeight(run, 35, 50)).isLessThan(25);
         assertThat(meanWeight(run, 80, 120)).isEqualTo(100);
@@ -130,6 +131,7 @@ class WeightControllerTest {
                 Optional.empty(),
                 100L - failed,
                 failed,
+                0,
                 new ResponseTimes(100, rejected, 100 * seconds, 0),
                 0);
     }
@@ -139,6 +141,7 @@ class WeightControllerTest {
         WeightController controller = new WeightController();
         return Stream.generate(() -> controller.step(
                         List.of(eachSecond),
+                        Set.of(),
                         rules,
                         LocalQueueingEvidence.UNWATCHED,
                         Duration.ofSeconds(1),

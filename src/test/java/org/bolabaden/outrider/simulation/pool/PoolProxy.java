@@ -64,6 +64,11 @@ final class PoolProxy {
 
     private void send(BackendId id, double cost, double luck) {
         PoolServer server = servers.get(id);
+        if (!server.admits(clock.now())) {
+            failed++;
+            counts.merge(id, new ResponseCounts(1, 0, 0, 0, new ResponseTimes(1, 1, 0, 0)), ResponseCounts::plus);
+            return;
+        }
         double took = Math.min(TIMEOUT, server.respond(clock.now(), cost, TIMEOUT));
         int bad = took == TIMEOUT || luck < server.errorShare ? 1 : 0;
         failed += bad;

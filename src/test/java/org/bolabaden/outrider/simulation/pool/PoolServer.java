@@ -11,10 +11,14 @@ final class PoolServer {
 
     final Backend backend;
     private final PriorityQueue<Double> freeAt = new PriorityQueue<>(Collections.nCopies(WORKERS, 0.0));
+    private double bucket;
+    private double admittedAt;
     double slowdown = 1;
     double errorShare;
     double distance;
     double coldUntil;
+    // It answers requests beyond so many a second with 429, at once.
+    double rateLimit = Double.MAX_VALUE;
     boolean refuses;
     boolean hangs;
     boolean failsChecks;
@@ -23,6 +27,15 @@ final class PoolServer {
 
     PoolServer(Backend backend) {
         this.backend = backend;
+    }
+
+    /** Returns true if the rate limit lets a client's request in. */
+    boolean admits(double now) {
+        bucket = Math.max(0, bucket - (now - admittedAt) * rateLimit);
+        admittedAt = now;
+        boolean admitted = bucket < rateLimit;
+        bucket += admitted ? 1 : 0;
+        return admitted;
     }
 
     /** Returns how long the response takes. A request whose client will have left before its turn costs no work. */
@@ -40,6 +53,10 @@ final class PoolServer {
     /** Returns true if a health check and a client would both be served now. */
     boolean couldServe(double now) {
         return !refuses && !hangs && !failsChecks && !unreachable && errorShare < 1 && freeAt.element() < now + 2;
+    }
+
+    void liftRateLimit() {
+        rateLimit = Double.MAX_VALUE;
     }
 
     void recover() {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -49,6 +50,11 @@ class PoolSimulationTest {
         List<String> story =
                 Stream.generate(() -> drawFault(pool, random)).limit(6).toList();
         pool.counted = random.nextInt(5) > 0;
+        if (random.nextBoolean()) {
+            double limit = random.nextDouble(1, 1.5) * pool.rate / size;
+            pool.servers.values().forEach(server -> server.rateLimit = limit);
+            pool.clock.in(FAULTS_END, () -> pool.servers.values().forEach(PoolServer::liftRateLimit));
+        }
         requireAServer(pool, story);
 
         pool.clock.run(FAULTS_END);
@@ -105,6 +111,47 @@ class PoolSimulationTest {
                 .satisfiesAnyOf(
                         worse -> assertThat(worse.failed).isGreaterThan(with.proxy.failed + 10),
                         worse -> assertThat(worse.cost()).isGreaterThan(1.1 * with.proxy.cost()));
+    }
+
+    /** A server whose front page fails is ejected, while one that only fails other pages is put on trial. */
+    @ParameterizedTest
+    @CsvSource({"3, 0, false", "1, 0.3, false", "1, 0.6, false", "1, 0.6, true"})
+    void aServerKeepsTheLoadThatItsPeersRefuseAndThePlanSaysWhy(double slowdown, double errors, boolean frontPage)
+            throws Exception {
+        SimulatedPool pool = rateLimited();
+        pool.server(0).slowdown = slowdown;
+        pool.server(0).errorShare = errors;
+        pool.server(0).failsFrontPage = frontPage;
+        pool.clock.run(300);
+
+        assertThat((double) pool.proxy.failed / pool.proxy.requests).isLessThan(errors / 3 + 0.01);
+        assertThat(pool.proxy.plan.getFirst().weight())
+                .isEqualTo(pool.server(0).backend.weight());
+        assertThat(pool.proxy.plan.getFirst().reason()).contains("it keeps its load for up to");
+    }
+
+    @Test
+    void aServerThatKeepsItsLoadIsStillEjectedOnceItFailsEveryRequest() throws Exception {
+        SimulatedPool pool = rateLimited();
+        pool.server(0).slowdown = 3;
+        pool.clock.run(150);
+        assertThat(pool.proxy.plan.getFirst().reason()).contains("it keeps its load for up to 120 s");
+
+        PoolFault.BROKEN.begin(pool, pool.server(0), 100);
+        pool.clock.run(12);
+
+        for (int second = 0; second < 60; second++) {
+            pool.clock.run(1);
+            assertThat(pool.proxy.plan.getFirst().rule()).isEqualTo(ServerStateRule.EJECTED);
+        }
+    }
+
+    private static SimulatedPool rateLimited() throws Exception {
+        SimulatedPool pool = new SimulatedPool(1, RuleCase.settings(home, ""), 3, false);
+        pool.adopt(pool.servers.values());
+        pool.servers.values().stream().skip(1).forEach(peer -> peer.rateLimit = 22);
+        pool.clock.run(10);
+        return pool;
     }
 
     @Test

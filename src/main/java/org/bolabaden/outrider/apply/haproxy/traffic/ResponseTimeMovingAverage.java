@@ -25,7 +25,7 @@ public record ResponseTimeMovingAverage(long responses, long rejections, long mi
     public ResponseTimes since(ResponseTimeMovingAverage earlier, long interim, int threadGroups) {
         // Each group lets the mean slide only after 512 responses of its own. Until all do, it is inflated.
         if (threadGroups > 1 && responses > WINDOW && earlier.responses < 1.25 * WINDOW * threadGroups) {
-            return ResponseTimes.NONE;
+            return new ResponseTimes(0, rejections - earlier.rejections, 0, 0);
         }
         long count = Math.max(0, responses - earlier.responses - interim);
         long sliding = Math.min(count, responses - window());

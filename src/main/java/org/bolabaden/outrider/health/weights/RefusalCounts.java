@@ -1,0 +1,38 @@
+package org.bolabaden.outrider.health.weights;
+
+/** Some requests, and how many of them did not get their page. Both are fractions once they have faded. Pure. */
+record RefusalCounts(double refused, double requests) {
+    static final RefusalCounts NONE = new RefusalCounts(0, 0);
+
+    /** Counts the responses of 4xx and 5xx. A proxy's counters do not tell 429 from 404. */
+    static RefusalCounts of(ServerTrafficSample sample) {
+        return new RefusalCounts((double) (sample.failed() + sample.times().rejections()), (double)
+                (sample.answered() + sample.failed()));
+    }
+
+    RefusalCounts plus(RefusalCounts other) {
+        return new RefusalCounts(refused + other.refused, requests + other.requests);
+    }
+
+    /** Adds newer counts, and lets the older ones fade so that about {@code memory} requests are left. */
+    RefusalCounts followedBy(RefusalCounts newer, double memory) {
+        double kept = Math.exp(-newer.requests / memory);
+        return new RefusalCounts(kept * refused, kept * requests).plus(newer);
+    }
+
+    /** Returns 0 without requests. */
+    double share() {
+        return requests > 0 ? Math.clamp(refused / requests, 0, 1) : 0;
+    }
+
+    /** Returns the share plus so many standard errors; 1 without requests. */
+    double atMost(double errors) {
+        double unseen = errors * errors / 3;
+        return Math.min(1, (refused + errors * Math.sqrt(refused) + unseen) / (requests + unseen));
+    }
+
+    /** Returns the share less so many standard errors; 0 without requests. */
+    double atLeast(double errors) {
+        return Math.max(0, (refused - errors * Math.sqrt(refused * (1 - share()))) / (requests + 1));
+    }
+}

@@ -1,0 +1,129 @@
+package org.bolabaden.outrider.health.weights;
+
+import static org.bolabaden.outrider.health.weights.ServerRefusalHistory.sum;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+
+/**
+ * Undoes a shift of load that the other servers answer with 4xx or 5xx. All times are seconds.
+ *
+ * <p>A server at its rate or concurrency limit refuses at once, so its latency shows no lack of capacity. The guard therefore compares
+ * the receiving servers' responses with the {@link ExpectedRefusals}, which the same clients would have got without the shift. So a
+ * steady background of 404 undoes nothing, nor do refusals that are far fewer than the errors which they replace.
+ *
+ * <p>A cumulative sum (CUSUM) collects the evidence of more. The relieved servers then keep their load for a time that doubles with each
+ * vain try. That time ends early if clients fare as badly without the shift: then a scanner had caused the refusals, or the server has
+ * become worse.
+ */
+final class RefusalGuard {
+    // Many limits count by the second, and refuse only at its end.
+    private static final double WINDOW = 0.95;
+    private static final double BASELINE_SECONDS = 40;
+    private static final double BASELINE_REQUESTS = 300;
+    // The logarithm of the odds against chance. One window gives half of it at most, so a short burst undoes nothing.
+    private static final double CERTAINTY = 12;
+    // Few requests give chance few tries, and would take minutes to bring that much evidence.
+    private static final double LEAST_CERTAINTY = 7;
+    private static final double RISEN_REQUESTS = 40;
+    // A shift is tried again if clients get this part of its added refusals without it too.
+    private static final double NO_BETTER = 0.75;
+
+    private final Map<BackendId, ServerRefusalHistory> servers = new HashMap<>();
+    private double now;
+    private double windowBegan;
+    private double settledAt;
+    private double evidence;
+    private RefusalCounts risen = RefusalCounts.NONE;
+    // What the last undone shift was held against, and the share of all requests that it had cost.
+    private ExpectedRefusals missed = ExpectedRefusals.NONE;
+    private double added;
+
+    /** Takes what has happened since the last step, and returns why each server must keep its load. */
+    Map<BackendId, String> step(List<ServerTrafficSample> members, LoadShift shift, double elapsed) {
+        now += elapsed;
+        Set<BackendId> present = members.stream().map(ServerTrafficSample::id).collect(Collectors.toSet());
+        servers.keySet()
+                .removeIf(id -> !present.contains(id) && !shift.relieved().contains(id));
+        for (ServerTrafficSample member : members) {
+            ServerRefusalHistory server = servers.computeIfAbsent(member.id(), _ -> new ServerRefusalHistory());
+            if (!shift.countedTogether() || !shift.relieved().contains(member.id())) {
+                server.add(RefusalCounts.of(member), member.unanswered());
+            }
+        }
+        if (now - windowBegan >= WINDOW) {
+            judgeWindow(shift);
+            servers.values().forEach(ServerRefusalHistory::closeWindow);
+            windowBegan = now;
+        }
+        Map<BackendId, String> kept = new HashMap<>();
+        servers.forEach((id, server) -> server.kept().ifPresent(why -> kept.put(id, why)));
+        return kept;
+    }
+
+    private void judgeWindow(LoadShift shift) {
+        servers.forEach((id, server) -> server.update(shift.relieved().contains(id), now));
+        if (windowBegan < settledAt) {
+            return;
+        }
+        List<ServerRefusalHistory> relieved = those(server -> server.isRelieved() && !server.isWrittenOff());
+        List<ServerRefusalHistory> kept = those(server -> server.kept().isPresent());
+        if (!kept.isEmpty() && now >= settledAt + 2 * WINDOW) {
+            releaseIfNoBetter(kept);
+        }
+        if (!relieved.isEmpty()) {
+            weigh(relieved, those(server -> !server.isRelieved()), shift.delay());
+            return;
+        }
+        evidence = 0;
+        // During a wait, the refusals may be those of another proxy's try.
+        if (kept.isEmpty()) {
+            learn();
+        }
+    }
+
+    private void learn() {
+        double requests = sum(servers.values(), ServerRefusalHistory::window).requests();
+        double part = Math.exp(-Math.min((now - windowBegan) / BASELINE_SECONDS, requests / BASELINE_REQUESTS));
+        servers.values().forEach(server -> server.learn(part));
+    }
+
+    private void weigh(List<ServerRefusalHistory> relieved, List<ServerRefusalHistory> receivers, double delay) {
+        RefusalCounts received = sum(receivers, ServerRefusalHistory::window);
+        if (received.requests() == 0) {
+            return;
+        }
+        ExpectedRefusals expected = ExpectedRefusals.of(relieved, receivers);
+        risen = evidence == 0 ? received : risen.followedBy(received, RISEN_REQUESTS);
+        evidence = Math.max(0, evidence + Math.clamp(expected.oddsOfMore(received), -CERTAINTY / 4, CERTAINTY / 2));
+        if (evidence >= Math.min(CERTAINTY, LEAST_CERTAINTY + Math.log(received.requests()))) {
+            relieved.forEach(server -> server.keep(risen.share(), now));
+            missed = expected;
+            added = expected.addedBy(risen);
+            settledAt = now + WINDOW / 2 + 2 * delay;
+            evidence = 0;
+        }
+    }
+
+    /** A limit may go on refusing after the shift has ended. So the others' rise counts only as far as the kept servers have it too. */
+    private void releaseIfNoBetter(List<ServerRefusalHistory> kept) {
+        List<ServerRefusalHistory> others = those(server -> server.kept().isEmpty() && !server.isRelieved());
+        double own = Math.max(0, sum(kept, ServerRefusalHistory::recent).atLeast(1) - missed.own());
+        double shared = Math.clamp(sum(others, ServerRefusalHistory::recent).share() - missed.background(), 0, own);
+        double part = ServerRefusalHistory.part(kept, others, ServerRefusalHistory::baseline);
+        boolean noBetter = part * own + (1 - part) * shared >= NO_BETTER * added;
+        kept.stream().filter(server -> noBetter || server.failsNearlyAll()).forEach(ServerRefusalHistory::release);
+        if (noBetter && shared >= added / 2) {
+            servers.values().forEach(ServerRefusalHistory::restartBaseline);
+        }
+    }
+
+    private List<ServerRefusalHistory> those(Predicate<ServerRefusalHistory> wanted) {
+        return servers.values().stream().filter(wanted).toList();
+    }
+}
