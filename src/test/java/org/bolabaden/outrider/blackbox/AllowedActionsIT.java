@@ -111,13 +111,11 @@ class AllowedActionsIT {
 
     private static void database(HaproxyProcess.Builder file, String backend) throws IOException {
         List<Application> servers = applications(backend);
-        file.frontend("to-" + backend, backend)
-                .backend(
-                        backend,
-                        "retries 0",
-                        CHECK,
-                        "server one 127.0.0.1:" + servers.getFirst().port,
-                        "server two 127.0.0.1:" + servers.getLast().port + " backup");
+        file.backend(
+                backend,
+                CHECK,
+                "server one 127.0.0.1:" + servers.getFirst().port,
+                "server two 127.0.0.1:" + servers.getLast().port + " backup");
     }
 
     @AfterAll
@@ -176,9 +174,9 @@ class AllowedActionsIT {
         SERVERS.get("eager").getFirst().server.close();
 
         awaitStatuses(sidecar, "database", "down", "up");
-        soon(() -> assertThat(ComparedHaproxy.visit(haproxy.port("to-eager"))).isEqualTo("two"));
+        soon(() -> assertThat(servers("eager").getFirst().serving()).isFalse());
 
-        assertThat(ComparedHaproxy.visit(haproxy.port("to-database"))).isEqualTo(ComparedHaproxy.FAILED);
+        assertThat(servers("database").getFirst().serving()).isTrue();
         assertThat(Artefact.runIn(sidecar.directory(), "explain", "database").out())
                 .contains("only watched, because clients would move to the 'backup' two")
                 .contains("Outrider leaves it to HAProxy to take it out");

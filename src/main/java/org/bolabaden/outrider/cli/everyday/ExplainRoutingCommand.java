@@ -125,7 +125,6 @@ public final class ExplainRoutingCommand extends JsonOutputBaseCommand {
                 + (service.serving().isEmpty() ? terminal.bad(StatusTable.down(service)) : " is served by"));
         StatusTable.printNotes(terminal, service.panic(), service.muted());
         service.discovered().ifPresent(route -> out.println(terminal.faint("  " + DiscoveredRouteText.origin(route))));
-        service.actions().ifPresent(actions -> out.println("  Actions in HAProxy: " + actions.summary()));
         for (ServiceJson.Backend backend : service.backends()) {
             String line = "%s %-40s %-6s weight %3d  on %s: %s"
                     .formatted(
@@ -149,6 +148,7 @@ public final class ExplainRoutingCommand extends JsonOutputBaseCommand {
                     .flatMap(ServiceJson.LastCheck::said)
                     .ifPresent(said -> out.println(terminal.faint("    its last check said: " + said)));
         }
+        service.actions().ifPresent(actions -> out.println("Actions in HAProxy: " + actions.summary()));
         RedisPrimaryText.explain(terminal, service);
         service.fromContainers().ifPresent(access -> {
             out.println(terminal.strong("From a container on any node:"));

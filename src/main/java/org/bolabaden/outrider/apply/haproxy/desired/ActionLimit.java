@@ -20,6 +20,8 @@ public record ActionLimit(Kind kind, String reason) {
         OVERRULED(Set.of(), Set.of(MARK_DOWN, WEIGHTS, EJECT)),
         /** Clients have state at their server, or Outrider cannot tell what the backend does. */
         UNSAFE(Set.of(MARK_DOWN, WEIGHTS, EJECT), Set.of()),
+        /** HAProxy counts no responses, or the servers are not equals that could be compared. */
+        INCOMPARABLE(Set.of(), Set.of(WEIGHTS, EJECT)),
         /** A removal does more than to spread new clients over equal servers, or rests on the wrong evidence. */
         UNSAFE_REMOVAL(Set.of(MARK_DOWN, EJECT), Set.of()),
         /** HAProxy refuses to set the servers' health. */
@@ -27,9 +29,7 @@ public record ActionLimit(Kind kind, String reason) {
         /** Something else sets the weights again and again. */
         CONTESTED_WEIGHTS(Set.of(WEIGHTS, EJECT), Set.of()),
         /** The weights are not Outrider's to set, or the algorithm does not spread clients by them. */
-        FIXED_WEIGHTS(Set.of(EJECT), Set.of(WEIGHTS)),
-        /** HAProxy counts no responses. */
-        NOT_HTTP(Set.of(), Set.of(WEIGHTS, EJECT));
+        FIXED_WEIGHTS(Set.of(EJECT), Set.of(WEIGHTS));
 
         private final Set<BackendAction> unlessOptedIn;
         private final Set<BackendAction> always;

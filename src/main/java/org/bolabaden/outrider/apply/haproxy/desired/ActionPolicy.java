@@ -18,6 +18,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.ActionChoices;
+import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
@@ -42,7 +43,7 @@ public final class ActionPolicy {
     private final RuntimeFacts facts;
     private final Map<String, Set<String>> trackers = new HashMap<>();
 
-    public ActionPolicy(ActualState actual, Map<String, BackendSettings> settings, RuntimeFacts facts) {
+    ActionPolicy(ActualState actual, Map<String, BackendSettings> settings, RuntimeFacts facts) {
         this.actual = actual;
         this.servers = actual.byBackend();
         this.settings = settings;
@@ -57,7 +58,13 @@ public final class ActionPolicy {
         return SPREADING.contains(algorithm);
     }
 
-    public AllowedActions of(String backend, ActionChoices choices) {
+    /** Returns what the backend of a service allows. */
+    AllowedActions of(String backend, ServicePlan service) {
+        boolean byRole = service.exclusive() || service.service().readsOf().isPresent();
+        return byRole ? AllowedActions.BY_ROLE : of(backend, service.service().actions());
+    }
+
+    AllowedActions of(String backend, ActionChoices choices) {
         List<ActionLimit> limits = new ArrayList<>(new Conditions(backend).limits());
         for (String tracker : trackers.getOrDefault(backend, Set.of())) {
             if (!tracker.equals(backend)) {
@@ -88,6 +95,9 @@ public final class ActionPolicy {
 
         List<ActionLimit> limits() {
             ofOperator();
+            if (members.size() == 1) {
+                limit(Kind.UNSAFE, "it has only one server");
+            }
             file.keywords().forEach(this::ofKeyword);
             ofBalancing();
             ofRemoval();
@@ -169,7 +179,7 @@ public final class ActionPolicy {
 
         private void ofWeights() {
             if (!isHttp()) {
-                limit(Kind.NOT_HTTP, "'mode tcp' has no responses to judge");
+                limit(Kind.INCOMPARABLE, "'mode tcp' has no responses to judge");
             }
             limit(
                     Kind.FIXED_WEIGHTS,

@@ -18,6 +18,11 @@ import org.bolabaden.outrider.config.registry.BackendAction;
  */
 public record AllowedActions(List<ActionLimit> limits, ActionChoices choices) {
 
+    /** The result if services.yaml says which server gets the clients, as by a Sentinel. That leaves no choice to limit. */
+    static final AllowedActions BY_ROLE = new AllowedActions(
+            List.of(new ActionLimit(ActionLimit.Kind.INCOMPARABLE, "services.yaml chooses its servers by their role")),
+            ActionChoices.NONE);
+
     private static final String SWITCHED_OFF = "'actions' in services.yaml says so";
 
     public AllowedActions {
@@ -62,7 +67,8 @@ public record AllowedActions(List<ActionLimit> limits, ActionChoices choices) {
                             .add(action));
         }
         if (allowed().isEmpty()) {
-            return "only watched, because " + String.join(", and ", forbidden.keySet());
+            return "only watched, because "
+                    + reasonAgainst(BackendAction.MARK_DOWN).orElseThrow();
         }
         StringBuilder line = new StringBuilder(allowed().stream()
                 .map(action -> action.noun() + (isOptedIn(action) ? " (opted in)" : ""))

@@ -51,7 +51,7 @@ public record DesiredState(List<Pool> pools) {
      * @param exclusive whether at most one server may have sessions
      * @param handWritten whether the user wrote the backend by hand, so that HAProxy's own check has the last word
      * @param unlisted the weights of a hand-written backend's other servers, which keep their shares when the pool is scaled
-     * @param actions what the backend allows; empty if Outrider renders it, or was told to follow its primary
+     * @param actions what the backend allows; empty if Outrider renders it
      */
     public record Pool(
             List<Server> servers,
@@ -233,9 +233,8 @@ public record DesiredState(List<Pool> pools) {
             }
             List<ServerState> all = members.getOrDefault(backend, List.of());
             ProxyStats whole = actual.backendStats().get(backend);
-            Optional<AllowedActions> actions = (followed || ofUser) && !hasWrittenRoles(service)
-                    ? Optional.of(policy.of(backend, service.service().actions()))
-                    : Optional.empty();
+            Optional<AllowedActions> actions =
+                    followed || ofUser ? Optional.of(policy.of(backend, service)) : Optional.empty();
             HandWrittenBackendWeightPolicy written = new HandWrittenBackendWeightPolicy(
                     List.copyOf(found.values()),
                     service.options().shared(),
@@ -261,13 +260,6 @@ public record DesiredState(List<Pool> pools) {
                             .filter(ref -> !service.exclusive() && !found.containsKey(ref) && !leftOver.contains(ref))
                             .collect(Collectors.toMap(ref -> ref, written::weight)),
                     actions);
-        }
-
-        /** Returns true if services.yaml says which server gets the clients, which leaves no choice to limit. */
-        private static boolean hasWrittenRoles(ServicePlan service) {
-            return service.exclusive()
-                    || service.service().readsOf().isPresent()
-                    || service.service().copies().takesTurns();
         }
 
         /** Leaves a removal to HAProxy's own check unless the backend allows it. The plan may be older than the limit. */

@@ -96,7 +96,10 @@ public final class ConfigMismatchWarnings {
                 service,
                 Condition.WELL,
                 listed.isFollowed()
-                        ? "HAProxy's backend " + backend + " may misroute traffic if Outrider stops"
+                        ? "HAProxy's backend " + backend
+                                + (isOnlyWatched(pool)
+                                        ? " cannot take a failed server out"
+                                        : " may misroute traffic if Outrider stops")
                         : service + " differs from HAProxy's backend " + backend,
                 "",
                 all.stream().limit(MAX_LINES).map(Difference::found).collect(Collectors.joining("\n"))
@@ -107,6 +110,12 @@ public final class ConfigMismatchWarnings {
                 now,
                 Cause.About.ofService(service),
                 List.of()));
+    }
+
+    private static boolean isOnlyWatched(Pool pool) {
+        return pool.actions()
+                .filter(actions -> !actions.allows(BackendAction.MARK_DOWN))
+                .isPresent();
     }
 
     /** A followed server cannot differ. It is named only for what would go wrong without Outrider. */
@@ -221,9 +230,7 @@ public final class ConfigMismatchWarnings {
         if (!now.checkConfigured()) {
             String effect = compared.lostAtAKill().contains(new RuntimeApiCommand.HealthUp(now.ref()))
                     ? "it would stay down if Outrider were killed"
-                    : pool.actions()
-                                    .filter(actions -> !actions.allows(BackendAction.MARK_DOWN))
-                                    .isPresent()
+                    : isOnlyWatched(pool)
                             ? "it keeps its clients when it fails"
                             : "a failure is detected only while Outrider runs";
             return Optional.of(new Difference(

@@ -51,6 +51,7 @@ class ActionPolicyTest {
                     true),
             new Case("apologetic", TWO + BACKUP, ALL, "", true),
             new Case("unused-cookies", "default-server cookie a" + TWO, ALL, "", true),
+            new Case("lone", "server one 127.0.0.1:1 check", NONE, "only one server", true),
             new Case("cookie", "cookie S insert\ndefault-server cookie a" + TWO, NONE, "'cookie'", true),
             new Case("table", "stick-table type ip size 1k\nstick on src" + TWO, NONE, "'stick on'", false),
             new Case("borrowed", "stick match src table table" + TWO, NONE, "'stick match'", false),
