@@ -93,6 +93,11 @@ public record ServerPlan(
         return new ServerPlan(backend, admin, weight, role, address, rule, reason + "; " + why, handling, share);
     }
 
+    /** Returns true if the server is out for its clients' errors, and not for its health check. */
+    public boolean isEjected() {
+        return rule == ServerStateRule.EJECTED;
+    }
+
     boolean hasWeight() {
         return admin == Admin.READY && weight.value() > 0;
     }

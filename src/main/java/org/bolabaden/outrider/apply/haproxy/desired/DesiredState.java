@@ -29,7 +29,6 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
-import org.bolabaden.outrider.plan.ServerStateRule;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.jspecify.annotations.Nullable;
 
@@ -264,7 +263,7 @@ public record DesiredState(List<Pool> pools) {
 
         /** Leaves a removal to HAProxy's own check unless the backend allows it. The plan may be older than the limit. */
         private static Server limited(Server server, @Nullable Found found, AllowedActions actions) {
-            boolean ejected = found != null && found.plan().rule() == ServerStateRule.EJECTED;
+            boolean ejected = found != null && found.plan().isEjected();
             return server.ready() || actions.allows(ejected ? BackendAction.EJECT : BackendAction.MARK_DOWN)
                     ? server
                     : server.leftToHaproxy();
