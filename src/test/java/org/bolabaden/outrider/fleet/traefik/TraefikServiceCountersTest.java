@@ -109,6 +109,21 @@ class TraefikServiceCountersTest {
     }
 
     @Test
+    void aClientThatHasLeftIsNoRefusalOfTheServer() {
+        String text = """
+                traefik_service_request_duration_seconds_count{code="429",protocol="http",service="a@file"} 3
+                traefik_service_request_duration_seconds_count{code="499",protocol="http",service="a@file"} 5
+                """;
+
+        assertThat(TraefikServiceCounters.read(text)
+                        .responses()
+                        .get("a@file")
+                        .times()
+                        .rejections())
+                .isEqualTo(3);
+    }
+
+    @Test
     void labelsMayBeEscapedOrNoneAndALineMayHaveATime() {
         assertThat(samples("m{a=\"x\\\"y\\\\z\\n\",b=\"}\",} 1 1700000000000\nm 2\nmm 3\nm +Inf"))
                 .containsExactly(
