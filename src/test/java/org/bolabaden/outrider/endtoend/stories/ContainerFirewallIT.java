@@ -27,13 +27,11 @@ import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A container in alder's bridge network has alder's address at birch. The installer's rules keep it from speaking as a node. */
 @GuardsOrWrites
-@Tag("long")
 class ContainerFirewallIT {
     private static final String BOX = "box";
     private static final String ADDRESS = "172.31.0.2";

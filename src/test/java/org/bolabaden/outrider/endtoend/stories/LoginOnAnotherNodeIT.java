@@ -13,14 +13,12 @@ import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The login server runs on alder. An application on birch asks it by its public name, which leads to birch itself. */
 @GuardsOrWrites
-@Tag("long")
 class LoginOnAnotherNodeIT {
     @ParameterizedTest(name = "by the PROXY hop: {0}")
     @ValueSource(booleans = {true, false})

@@ -24,13 +24,11 @@ import org.bolabaden.outrider.endtoend.rig.WebServer;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** watcher.yaml names no entry point, no API and no discovery, and Traefik's entry point for HTTPS leaves TLS to the routers. */
 @GuardsOrWrites
-@Tag("long")
 class UnnamedEntryPointsIT {
     private static final int USUAL_API_PORT = 8080;
 
