@@ -5,7 +5,7 @@ import { containers } from "./containers.js";
 import { el, facts } from "./dom.js";
 import { offer } from "./drains.js";
 import { line } from "./events.js";
-import { labelled } from "./names.js";
+import { labelled, serverName } from "./names.js";
 import * as nodes from "./nodes.js";
 import { history } from "./past.js";
 import { plot } from "./plot.js";
@@ -45,7 +45,7 @@ export function resume(known) {
 export function open(known, { service, backend, node }) {
   subject = { service, backend, node: service ? null : node };
   remember(subject);
-  dialog.querySelector("h2").textContent = labelled(backend ? `${service}: ${backend}` : service ?? node);
+  dialog.querySelector("h2").textContent = labelled(backend ? `${service}: ${serverName(service, backend)}` : service ?? node);
   body.replaceChildren(el("p", {}, "Loading"));
   acts.replaceChildren();
   if (!dialog.open) dialog.showModal();
@@ -98,7 +98,7 @@ async function serviceSheet(known, about) {
 
 function targets(service, backend) {
   return [
-    backend && { kind: "backend", target: `${service.name}/${backend.backend}`, label: backend.backend },
+    backend && { kind: "backend", target: `${service.name}/${backend.backend}`, label: backend.server ?? backend.backend },
     { kind: "service", target: service.name, label: `all of ${service.name}` },
     backend && { kind: "node", target: backend.node, label: `everything on ${backend.node}` },
   ].filter(Boolean);
@@ -122,8 +122,8 @@ function ofBackend(row, backend) {
       ["Why", local(backend.plan_reason)],
       ["Health", `${backend.status.replace("held", "flapping")}: ${local(backend.reason)}`],
       backend.since && ["Since", time(backend.since, true)],
-      ["Node", backend.local ? `${backend.node} (this node)` : backend.node],
-      ["Reached at", backend.url ?? backend.address],
+      !backend.server && ["Node", backend.local ? `${backend.node} (this node)` : backend.node],
+      ["Reached at", backend.url ?? (backend.server ? backend.backend : backend.address)],
       backend.muted && ["Events muted", local(backend.muted)]),
     ...containers([backend]),
     ...(isPassed(backend) ? [] : [el("h3", {}, "Checks"), course(cell), checks(backend), evidence(backend.evidence, backend.flap_penalty)]),
@@ -156,11 +156,11 @@ function evidence(found, penalty) {
     found.checks > 0 && ["Decided by", `${found.checks} ${found.checks === 1 ? "check" : "checks in a row"}`],
     found.last_failure && ["Last failure", fault(found.last_failure)],
     penalty > 0 && ["Flapping", `penalty ${penalty}`],
-    found.held_down_since && ["Kept out since", time(found.held_down_since, true)]);
+    found.held_down_since && ["Flapping since", time(found.held_down_since, true)]);
 }
 
 function ofService(known, row, service, series) {
-  const serving = service.serving.length > 0 ? service.serving.join(", ") : "no backend";
+  const serving = service.serving.length > 0 ? service.serving.map((one) => serverName(service.name, one)).join(", ") : "no backend";
   const { primary, discovered, traffic } = service;
   const is = CONDITIONS[row.condition];
   return [
@@ -171,6 +171,7 @@ function ofService(known, row, service, series) {
       ["Serves now", serving],
       ["Up", `${service.healthy} of ${service.total}`],
       ["Reached by", service.port ? `port ${service.port}` : [labelled(service.name), ...service.aliases].join(", ")],
+      service.actions && ["Allowed actions", service.actions.summary],
       ["Balance", service.balance],
       discovered && ["Found by labels", `${discovered.rule} on ${discovered.nodes.join(", ")}, since `, time(discovered.since, true)],
       discovered?.apart.length > 0 && ["Another application", `on ${discovered.apart.join(", ")}, under the same rule`],
@@ -182,10 +183,10 @@ function ofService(known, row, service, series) {
     el("ul", { class: "plain" }, service.backends.map((backend) => {
       const now = condition(cellOf(row, backend));
       return el("li", {}, el("span", { "data-kind": now.kind }, `${now.sign} ${now.word} `),
-        el("button", { type: "button", class: "link", onclick: () => open(known, { service: service.name, backend: backend.backend }) }, backend.backend),
-        ` on ${backend.node}: ${local(backend.out?.reason ?? backend.failing ?? backend.plan_reason)}`);
+        el("button", { type: "button", class: "link", onclick: () => open(known, { service: service.name, backend: backend.backend }) }, backend.server ?? backend.backend),
+        ` ${backend.server ? `at ${backend.backend}` : `on ${backend.node}`}: ${local(backend.out?.reason ?? (backend.withheld ? null : backend.failing) ?? backend.plan_reason)}`);
     })),
-    ...plot(series, known.page.haproxy.observed),
+    ...plot(series, known.page.haproxy.observed, (backend) => serverName(service.name, backend)),
     ...containers(service.backends),
   ];
 }

@@ -1,5 +1,6 @@
 // Drains: those in force, and the buttons that begin and end one.
 import { el, patch, text } from "./dom.js";
+import { labelled } from "./names.js";
 import { change, Refusal } from "./sidecar.js";
 import { clock } from "./times.js";
 
@@ -16,7 +17,7 @@ export function render(known, changed) {
   section.hidden = known.drains.length === 0;
   patch(section.querySelector("ul"), known.drains, key, (drain) => {
     const said = el("p", { class: "said", role: "alert" });
-    return el("li", {}, el("strong", {}, "▽\u00a0", ...breakable(drain.target)), el("small", {}, ` ${drain.kind}`),
+    return el("li", {}, el("strong", {}, "▽\u00a0", ...breakable(labelled(drain.target))), el("small", {}, ` ${drain.kind}`),
       el("p", { class: "quiet" }), ending(drain, said, changed), said);
   }, (item, drain) => text(item.querySelector(".quiet"), about(drain)));
 }
@@ -33,8 +34,8 @@ export function progress(drain) {
 
 function about(drain) {
   // A drained backend keeps serving if no other backend can.
-  const on = drain.serving?.length > 0 ? `, ! still gets sessions: ${drain.serving.join(", ")}` : "";
-  return `since ${clock(drain.since)}${progress(drain)}${on}${drain.reason ? `: ${drain.reason}` : ""}`;
+  const on = drain.serving?.length > 0 ? `, ! still gets sessions: ${labelled(drain.serving.join(", "))}` : "";
+  return `${drain.dry_run ? "in this dry run only, " : ""}since ${clock(drain.since)}${progress(drain)}${on}${drain.reason ? `: ${drain.reason}` : ""}`;
 }
 
 function ending(drain, said, done) {
@@ -78,12 +79,12 @@ export function offer(known, targets, parent, done) {
     el("h3", {}, "Drain"),
     ...drained.map((drain) => {
       const said = el("p", { class: "said", role: "alert" });
-      return el("div", {}, el("p", {}, `${drain.target} is drained ${about(drain)}`), ending(drain, said, done), said);
+      return el("div", {}, el("p", {}, `${labelled(drain.target)} is drained ${about(drain)}`), ending(drain, said, done), said);
     }),
-    ...(open.length > 0 ? [form(open, done)] : []));
+    ...(open.length > 0 ? [form(open, done, known.page.haproxy.observed)] : []));
 }
 
-function form(targets, done) {
+function form(targets, done, dryRun) {
   const which = el("select", { name: "target" }, targets.map((one) => el("option", { value: key(one) }, one.label)));
   const lasting = el("select", { name: "for" }, LASTING.map(([value, words]) => el("option", { value }, words)));
   const reason = el("input", { name: "reason", autocomplete: "off", maxlength: "200" });
@@ -107,7 +108,7 @@ function form(targets, done) {
       anyway.hidden = refused?.status !== 409;
     },
   },
-  el("p", { class: "quiet" }, "It gets no new sessions. Open sessions go on."),
+  el("p", { class: "quiet" }, dryRun ? "In this dry run, a drain moves no client." : "It gets no new sessions. Open sessions go on."),
   el("label", {}, "What ", which), el("label", {}, "For ", lasting), el("label", {}, "Reason ", reason),
   el("div", { class: "row" }, submit, anyway), said);
 }

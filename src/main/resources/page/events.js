@@ -1,6 +1,6 @@
 // The list of events, newest first, with the routine ones folded away. New events are also announced to screen readers.
 import { el } from "./dom.js";
-import { labelled } from "./names.js";
+import { labelled, serverName } from "./names.js";
 import { local, time } from "./times.js";
 
 const REMEMBERED = 1000;
@@ -58,7 +58,7 @@ export function add(event) {
 }
 
 export function line(event, withService = true) {
-  const subject = labelled([withService && event.service, event.backend].filter(Boolean).join(" "));
+  const subject = labelled([withService && event.service, serverName(event.service, event.backend)].filter(Boolean).join(" "));
   const edge = event.from !== undefined && event.to !== undefined ? `${event.from} → ${event.to}` : "";
   return el("li", { "data-level": event.level },
     time(event.ts), " ", el("span", { "data-kind": KINDS[event.level] ?? null }, `${SIGNS[event.level] ?? ""} ${title(event)}`.trim()), " ",

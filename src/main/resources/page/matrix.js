@@ -4,7 +4,7 @@ import { condition, CONDITIONS, fault as inWords, trouble } from "./condition.js
 import { images, inFull } from "./containers.js";
 import { attribute, el, patch, text } from "./dom.js";
 import { grid } from "./keys.js";
-import { short } from "./names.js";
+import { realNodes, short } from "./names.js";
 import * as nodes from "./nodes.js";
 import { paint, percent } from "./past.js";
 import { milliseconds } from "./times.js";
@@ -12,6 +12,10 @@ import { milliseconds } from "./times.js";
 // Minimum widths in pixels: COLUMN for a node's column, REST for the other columns.
 const COLUMN = 96;
 const REST = 470;
+// The servers of a followed HAProxy share one column, unless there are too many to draw.
+const SERVERS = "Servers ";
+const MAX_SERVERS = 500;
+const placeOf = (cell) => (cell.server ? SERVERS : cell.node);
 
 const table = document.getElementById("matrix");
 const filter = document.getElementById("filter");
@@ -41,9 +45,12 @@ export function begin(onOpen) {
 /** Renders the matrix, with the most troubled services first. */
 export function render(known) {
   const { page } = (shown = known);
-  table.parentElement.style.setProperty("--nodes", page.nodes.length);
+  const cells = page.services.flatMap((service) => service.backends);
+  const servers = cells.filter((cell) => cell.server).length;
+  const places = servers === 0 ? page.nodes : [...realNodes(known).filter((node) => cells.some((cell) => placeOf(cell) === node)), SERVERS];
+  table.parentElement.style.setProperty("--nodes", places.length);
   width = table.parentElement.clientWidth;
-  const columns = page.nodes.length * COLUMN + REST <= width ? page.nodes : null;
+  const columns = places.length * COLUMN + REST <= width && servers <= MAX_SERVERS ? places : null;
   attribute(table, "data-layout", columns ? "columns" : "stacked");
   table.hidden = page.services.length === 0;
   document.getElementById("none").hidden = !table.hidden;
@@ -56,7 +63,7 @@ export function render(known) {
 // The keys of the fixed columns begin with a blank, so that they cannot collide with a node's name.
 function head(known, columns) {
   patch(table.tHead.rows[0], [" Service", " Requests", ...columns, " Last 24 hours"], (name) => name, (name) => {
-    const made = el("th", { role: "columnheader", scope: "col" }, name.startsWith(" ") ? name : nodes.button(name, open));
+    const made = el("th", { role: "columnheader", scope: "col" }, name.includes(" ") ? name : nodes.button(name, open));
     made.firstElementChild?.setAttribute("tabindex", "-1");
     return made;
   }, (made, name) => made.firstElementChild && nodes.update(made.firstElementChild, known, name));
@@ -87,12 +94,12 @@ function updateRow(row, { service, level }, columns) {
   paint(bar, service.hours);
   text(share, percent(service.uptime));
   attribute(link, "href", service.url ?? null);
-  const places = columns ?? (level < 2 ? [] : [...new Set(service.backends.map((cell) => cell.node))]);
+  const places = columns ?? (level < 2 ? [] : [...new Set(service.backends.map(placeOf))]);
   updateRate(row.byKey.get(" rate"), service, columns, places);
-  patch(row, [" name", " rate", ...places, " past"], (node) => node, () => el("td", { role: "gridcell" }), (place, node) => {
+  patch(row, [" name", " rate", ...places, " past"], (node) => node, (node) => el("td", { role: "gridcell", class: node === SERVERS && "servers" }), (place, node) => {
     if (node.startsWith(" ")) return;
-    const cells = service.backends.filter((cell) => cell.node === node);
-    const where = (cell) => (cells.length > 1 ? cell.backend : columns ? "" : short(node));
+    const cells = service.backends.filter((cell) => placeOf(cell) === node);
+    const where = (cell) => cell.server ?? (cells.length > 1 ? cell.backend : columns ? "" : short(node));
     patch(place, cells, (cell) => cell.backend, (cell) => makeCell(service.name, cell), (button, cell) => updateCell(button, service, cell, where(cell)));
   });
 }
@@ -105,7 +112,7 @@ function updateRate(place, service, columns, places) {
   text(rate, traffic ? `${traffic.requests}/min` : columns ? "–" : "");
   text(failed, traffic?.errors > 0 ? `${traffic.errors} failed` : "");
   const even = serving.length > 1 && serving.every((cell) => cell.weight === serving[0].weight);
-  text(where, serving.map((cell) => [short(cell.node), figures(service, cell, !even)].filter(Boolean).join(": ")).join(", "));
+  text(where, serving.map((cell) => [cell.server ?? short(cell.node), figures(service, cell, !even)].filter(Boolean).join(": ")).join(", "));
 }
 
 function figures(service, cell, withWeight) {
@@ -134,14 +141,14 @@ function updateCell(button, service, cell, place) {
   const [where, what, why, image] = button.children;
   text(where, place);
   text(what, `${now.sign} ${now.word}`);
-  const detail = fault || figures(service, cell, cell.serving);
+  const detail = cell.withheld || fault || figures(service, cell, cell.serving);
   text(why, detail);
   text(image, images(cell));
-  attribute(button, "title", inFull(cell) || null);
+  attribute(button, "title", inFull(cell) || cell.withheld || null);
   const changed = button.dataset.condition !== undefined && button.dataset.condition !== now.word;
   attribute(button, "data-kind", now.kind);
   attribute(button, "data-condition", now.word);
-  attribute(button, "aria-label", `${service.name} on ${cell.node}, ${cell.backend}: ${now.word}${detail && `: ${detail}`}`);
+  attribute(button, "aria-label", `${service.name} on ${cell.server ?? cell.node}, ${cell.backend}: ${now.word}${detail && `: ${detail}`}`);
   if (changed) flash(button);
 }
 
@@ -169,7 +176,7 @@ function matches(service, words) {
   const about = `${service.name} ${service.label ?? ""} ${service.section} ${service.port ?? ""}`.toLowerCase();
   const places = service.backends.length > 0 ? service.backends : [null];
   return places.some((cell) => {
-    const all = cell ? `${about} ${cell.node} ${cell.backend} ${cell.status} ${cell.state} ${condition(cell).word} ${inFull(cell)}`.toLowerCase() : about;
+    const all = cell ? `${about} ${cell.node} ${cell.server ?? ""} ${cell.backend} ${cell.status} ${cell.state} ${condition(cell).word} ${inFull(cell)}`.toLowerCase() : about;
     return words.every((word) => all.includes(word));
   });
 }

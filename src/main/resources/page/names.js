@@ -16,10 +16,23 @@ export const short = (node) => (ending && node.endsWith(ending) ? node.slice(0, 
 
 let labels = new Map();
 
-/** Remembers the wildcard hosts, whose services are called wildcard.DOMAIN in commands and the API. */
+/** Remembers the wildcard hosts, whose services are called wildcard.DOMAIN in commands and the API, and the servers of a followed HAProxy. */
 export function learnLabels(services) {
   labels = new Map(services.filter((one) => one.label).map((one) => [one.name, one.label]));
+  for (const { name, backends } of services) {
+    for (const { backend, server } of backends) if (server) labels.set(`${name}/${backend}`, `${name}/${server}`);
+  }
 }
 
-/** Writes each wildcard host in the text as *.DOMAIN. */
+/** Returns the name that a backend has in a followed HAProxy, or else its address. */
+export const serverName = (service, backend) => labels.get(`${service}/${backend}`)?.slice(service.length + 1) ?? backend;
+
+/** Returns the nodes without the hosts that only have servers of a followed HAProxy. */
+export function realNodes({ page, peers }) {
+  const real = new Set([page.nodes[0], ...peers.map((peer) => peer.node)]);
+  for (const { backends } of page.services) for (const cell of backends) if (!cell.server) real.add(cell.node);
+  return page.haproxy.followed ? page.nodes.filter((node) => real.has(node)) : page.nodes;
+}
+
+/** Writes each wildcard host in the text as *.DOMAIN, and each followed server by its name. */
 export const labelled = (words) => words.replace(/[^\s,;]*[^\s,;:]/g, (word) => labels.get(word) ?? word);

@@ -2,7 +2,7 @@
 import { CONDITIONS, isUp } from "./condition.js";
 import { attribute, el, facts, patch, text } from "./dom.js";
 import { progress } from "./drains.js";
-import { short } from "./names.js";
+import { realNodes, short } from "./names.js";
 import { ago, local } from "./times.js";
 
 const LISTED = 40;
@@ -12,8 +12,8 @@ const list = document.querySelector("#nodes ul");
 
 /** Renders the nodes. If there are too many to list, those in trouble come first. @param open called with a sheet's subject */
 export function render(known, open) {
-  const { nodes, node_conditions: conditions } = known.page;
-  const well = (node) => conditions[node] === "well";
+  const nodes = realNodes(known);
+  const well = (node) => known.page.node_conditions[node] === "well";
   const listed = nodes.length > LISTED ? nodes.toSorted((a, b) => well(a) - well(b)).slice(0, LISTED) : nodes;
   patch(list, listed, (node) => node, (node) => el("li", { title: node }, button(node, open)), (item, node) =>
     update(item.firstChild, known, node, node === nodes[0] ? " (this node)" : ""));
@@ -33,7 +33,7 @@ export function update(made, known, node, remark = "") {
 
 function state({ page, drains }, node) {
   const drain = drains.find((one) => one.kind === "node" && one.target === node);
-  return drain ? `drained${progress(drain)}` : CONDITIONS[page.node_conditions[node]].word;
+  return drain ? `${drain.dry_run ? "would be " : ""}drained${progress(drain)}` : CONDITIONS[page.node_conditions[node]].word;
 }
 
 /** Builds the content of a node's sheet. */

@@ -1,5 +1,5 @@
 // The report of a trial with --observe.
-import { el } from "./dom.js";
+import { el, facts } from "./dom.js";
 import { ask } from "./sidecar.js";
 import { local, time } from "./times.js";
 
@@ -11,8 +11,19 @@ period.addEventListener("change", () => refresh().catch(() => {}));
 
 export async function refresh() {
   const since = new Date(period.value ? Date.now() - period.value * 3_600_000 : 0).toISOString();
-  const { outages, slow, unconfirmed } = await ask(`api/v1/observations?limit=${LISTED}&since=${since}`);
-  section.lastElementChild.replaceChildren(group(outages), group(slow), group(unconfirmed, "warn"));
+  const { backends, outages, slow, unconfirmed } = await ask(`api/v1/observations?limit=${LISTED}&since=${since}`);
+  const changed = backends.filter(({ changes }) => changes.length > 0);
+  const rest = backends.slice(changed.length);
+  const fold = section.querySelector("#unchanged");
+  fold.previousElementSibling.replaceChildren(...changed.map(backend));
+  fold.hidden = rest.length === 0;
+  fold.replaceChildren(el("summary", {}, `Backends in which Outrider would have changed nothing: ${rest.length}`), el("ul", { class: "plain" }, rest.map(backend)));
+  section.querySelector(".side").replaceChildren(group(outages), group(slow), group(unconfirmed, "warn"));
+}
+
+function backend({ backend: name, actions, changes }) {
+  return el("li", {}, el("strong", {}, name), actions && el("span", { class: "quiet" }, `: ${actions}`),
+    changes.map(({ change, why, gain, risk }) => el("div", {}, `${change}.`, facts(["Why", local(why)], ["Gain", gain], ["Risk", risk]))));
 }
 
 function group({ title, summary, count, entries }, kind) {

@@ -8,7 +8,7 @@ const GAP_MS = 90_000;
 const COLOURS = ["var(--info)", "#d9730d", "var(--good)", "#b45fd1", "#1a9ea8", "var(--bad)", "var(--text)"];
 const DASHES = ["none", "7 4", "1 4"];
 
-export function plot({ from, until, servers }, observed) {
+export function plot({ from, until, servers }, observed, nameOf) {
   if (servers.every(({ points }) => points.length === 0)) return [];
   const start = Date.parse(from);
   const span = Date.parse(until) - start;
@@ -21,7 +21,7 @@ export function plot({ from, until, servers }, observed) {
     top > 0 ? chart(`Latency, 0 to ${milliseconds(top / 1000)}`, servers.map(latency)) : el("small", {}, "No latency was measured here."),
     chart(`${observed ? "The weight that Outrider would set" : "Planned weight"}, 0 to 100 %`, servers.map(weight)),
     el("p", { class: "axis quiet" }, [0, 0.5, 1].map((part) => el("span", {}, clock(start + part * span)))),
-    el("ul", {}, servers.map(legend)))];
+    el("ul", {}, servers.map(({ backend, points }, index) => legend(nameOf(backend), points, index))))];
 }
 
 const chart = (title, paths) => [el("div", { class: "quiet" }, title), el("div", { class: "chart" }, paths.map(line))];
@@ -34,7 +34,7 @@ function line(path, index) {
   return svg;
 }
 
-function legend({ backend, points }, index) {
+function legend(backend, points, index) {
   const micros = points.findLast((point) => point.micros)?.micros;
   return el("li", {}, line("M0 50H100", index), `${backend}: ${micros ? `${milliseconds(micros / 1000)}, ` : ""}${points.at(-1)?.weight ?? 100} %`);
 }

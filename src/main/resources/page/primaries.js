@@ -1,5 +1,6 @@
 // Services with one primary: which backend is the primary, and the steps of the last failovers.
 import { attribute, el, patch, text } from "./dom.js";
+import { serverName } from "./names.js";
 import { ask } from "./sidecar.js";
 import { clock, time } from "./times.js";
 
@@ -35,17 +36,17 @@ export async function render(page) {
       stale = true;
     }
   }
-  patch(list, [...fetched.values()].filter((service) => service.primary), (service) => service.name, make, update);
+  patch(list, [...fetched.values()].filter((service) => service.primary), (service) => service.name, make, (article, service) => update(article, service, page.haproxy.observed));
 }
 
 function make(service) {
   return el("article", {}, el("h3", {}, service.name), el("p", {}), el("p", { class: "quiet" }), el("div", {}));
 }
 
-function update(article, { primary, failovers }) {
+function update(article, { name, primary, failovers }, dryRun) {
   const [, state, proof, timelines] = article.children;
   const [sign, kind] = KINDS[primary.state];
-  text(state, primary.backend ? `${sign} ${primary.backend} ${primary.state}${primary.since ? ` since ${clock(primary.since)}` : ""}` : `${sign} no primary: ${primary.state}`);
+  text(state, primary.backend ? `${sign} ${serverName(name, primary.backend)} ${dryRun ? "would be " : ""}${primary.state}${primary.since ? ` since ${clock(primary.since)}` : ""}` : `${sign} no primary: ${primary.state}`);
   attribute(state, "data-kind", kind);
   const heard = primary.sentinels.length > 0 ? `, ${primary.sentinels.filter((one) => one.up).length} of ${primary.sentinels.length} sentinels heard` : "";
   text(proof, primary.proof + heard);

@@ -110,7 +110,7 @@ public record BackendStateMetrics(
                         + " and absent means"
                         + " that its node has no container for it.");
         for (OneBackend one : backends) {
-            one.in(out).label("state", one.server().admin().word()).is(1);
+            one.in(out).label("state", one.served().state(one.server()).word()).is(1);
             for (BackendVerdict.Status special : List.of(BackendVerdict.Status.HELD, BackendVerdict.Status.ABSENT)) {
                 if (one.is(special)) {
                     one.in(out).label("state", special.word()).is(1);

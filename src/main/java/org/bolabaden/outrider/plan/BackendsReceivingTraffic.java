@@ -20,13 +20,42 @@ public interface BackendsReceivingTraffic {
      * The state of one service in a proxy.
      *
      * @param servers the servers by backend; a backend is missing if no proxy reports on it
+     * @param dryRun the servers whose plan is not applied, because Outrider is in a dry run
      */
-    record Served(Map<BackendId, Server> servers) {
+    record Served(Map<BackendId, Server> servers, Map<BackendId, DryRunServer> dryRun) {
         /** The state of a service of which only the plan is known. */
         public static final Served AS_PLANNED = new Served(Map.of());
 
         public Served {
             servers = Map.copyOf(servers);
+            dryRun = Map.copyOf(dryRun);
+        }
+
+        /** Creates the state of a service whose plan is applied. */
+        public Served(Map<BackendId, Server> servers) {
+            this(servers, Map.of());
+        }
+
+        /** Returns the server's administrative state: the plan's, or in a dry run the proxy's. */
+        public ServerPlan.Admin state(ServerPlan server) {
+            return inDryRun(server).map(DryRunServer::state).orElse(server.admin());
+        }
+
+        /** Returns why the server has its plan. A dry run tells the plan as something that Outrider would do. */
+        public String reason(ServerPlan server) {
+            return inDryRun(server)
+                    .map(unchanged -> unchanged.evidence()
+                            + unchanged.withheld().map(change -> "; " + change).orElse(""))
+                    .orElse(server.reason());
+        }
+
+        /** Returns what Outrider would do to the server now, were it not in a dry run. */
+        public Optional<String> withheld(ServerPlan server) {
+            return inDryRun(server).flatMap(DryRunServer::withheld);
+        }
+
+        private Optional<DryRunServer> inDryRun(ServerPlan server) {
+            return Optional.ofNullable(dryRun.get(server.backend().id()));
         }
 
         /** Returns true if the server gets new sessions now. */
@@ -40,6 +69,7 @@ public interface BackendsReceivingTraffic {
             return Optional.ofNullable(servers.get(server.backend().id()))
                     .filter(_ -> server.admin() == ServerPlan.Admin.READY)
                     .flatMap(Server::weights)
+                    .or(() -> inDryRun(server).map(DryRunServer::weights))
                     .orElseGet(() -> new Weights(
                             server.weight().value(), server.backend().weight().value()));
         }
@@ -57,6 +87,14 @@ public interface BackendsReceivingTraffic {
      * @param out why the proxy itself has taken it out; empty: it has not
      */
     record Server(boolean serving, Optional<Out> out, Optional<Weights> weights) {}
+
+    /**
+     * A server as a dry run leaves it in the proxy.
+     *
+     * @param evidence what Outrider has found
+     * @param withheld what Outrider would do about that; empty if nothing
+     */
+    record DryRunServer(ServerPlan.Admin state, Weights weights, String evidence, Optional<String> withheld) {}
 
     /** The weight that a server has in the proxy, and the one in the proxy's file. */
     record Weights(int now, int written) {}

@@ -54,7 +54,9 @@ final class ComponentMetricsRegistrar {
         orders.register(meters);
         OutageAndFaultGauges.register(verdict, meters);
         stages.edgeCertificates().register(meters);
-        stages.outliers().register(meters);
+        if (!stages.settings().haproxy().observed()) {
+            stages.outliers().register(meters);
+        }
         stages.frontDoor().register(meters);
         DiscoveryMetrics.register(stages.discovery().view()::status, meters);
         RegistrySyncMetrics.register(stages.registry(), stages.distribution(), meters);

@@ -103,6 +103,9 @@ class SidecarWiring {
         NodeSettings settings = launch.settings;
         String node = settings.node().value();
         EventLog events = new EventLog(new EventJson(node), clock, System.out, launch.logLine, file(settings.events()));
+        if (settings.haproxy().observed()) {
+            events.beginDryRun();
+        }
         LibraryLogEventBridge.replaceStandardError(events);
         LatestVerdict published = new LatestVerdict();
         StatusEvaluationStage verdict = new StatusEvaluationStage(this::stages, published, events);

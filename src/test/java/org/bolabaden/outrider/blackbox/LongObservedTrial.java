@@ -170,6 +170,7 @@ class LongObservedTrial {
                         width == Chromium.DESK ? ColorScheme.LIGHT : ColorScheme.DARK,
                         width);
                 Page page = window.page();
+                page.getByText("Each outage, slow spell and removal").click();
                 page.getByText("Outages: 2").waitFor();
                 page.screenshot(new Page.ScreenshotOptions()
                         .setFullPage(true)

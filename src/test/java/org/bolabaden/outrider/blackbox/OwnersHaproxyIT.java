@@ -47,8 +47,10 @@ class OwnersHaproxyIT {
                     "haproxy_change_withheld",
                     event -> event.path("reason").asText().contains("set server ssh/one state drain"));
             assertThat(type(without, "status").out()).contains("Observed in HAProxy", "outrider observed");
+            assertNoChangeIsToldAsAFact(withRights);
             assertThat(type(withRights, "observed", "--since", "1h").out())
-                    .contains("never confirmed", "Web_Farm/one")
+                    .contains("never confirmed", "would have marked Web_Farm/one down", "Gain:", "Risk:")
+                    .contains("would have changed nothing")
                     .doesNotContain("ssh/one");
             FollowedFarm.soon(() -> assertThat(without.get("/api/v1/series?service=Web_Farm")
                             .json()
@@ -62,6 +64,19 @@ class OwnersHaproxyIT {
             assertThat(farm.haproxy.server("Web_Farm", "one").serving()).isTrue();
             assertThat(farm.haproxy.server("ssh", "one").serving()).isTrue();
         }
+    }
+
+    private static void assertNoChangeIsToldAsAFact(Sidecar sidecar) throws Exception {
+        String status = type(sidecar, "status", "--all").out();
+        assertThat(status.lines().findFirst().orElseThrow()).contains("dry run");
+        assertThat(status)
+                .contains("server Web_Farm/one is down", "would be drained")
+                .containsPattern("→ \\S+ \\(one\\) +down +ready +1 .*Outrider would mark it down")
+                .containsPattern("→ \\S+ \\(one\\) +up +ready +1 .*Outrider would drain it")
+                .doesNotContain("is drained", "takes no new sessions");
+        assertThat(type(sidecar, "explain", "ssh").out())
+                .contains("Dry run", "Outrider would drain it")
+                .doesNotContain("takes no new sessions");
     }
 
     @Test

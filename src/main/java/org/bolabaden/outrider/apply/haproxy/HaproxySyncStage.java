@@ -27,6 +27,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.SocketMisconfiguration;
 import org.bolabaden.outrider.apply.haproxy.socket.StaleSocketDetector;
 import org.bolabaden.outrider.apply.haproxy.sync.ConfigMismatchWarnings;
 import org.bolabaden.outrider.apply.haproxy.sync.DesiredAndActualState;
+import org.bolabaden.outrider.apply.haproxy.sync.DryRunServerStates;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 import org.bolabaden.outrider.apply.haproxy.sync.ManagedAndUnmatchedServices;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
@@ -191,7 +192,10 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
         Optional<Cause> ofSocket =
                 applier.socketFault().filter(this::isMistake).map(fault -> SocketAdminAccessStatus.cause(fault, now));
         // A socket that refuses changes causes differences whose own remedies would not help.
-        return ofSocket.map(List::of).orElseGet(() -> differences(now).toList());
+        return Stream.concat(
+                        applier.withheld().map(changes -> changes.note(now)).stream(),
+                        ofSocket.map(Stream::of).orElseGet(() -> differences(now)))
+                .toList();
     }
 
     /** Returns the plan that was sent to HAProxy last. */
@@ -230,9 +234,13 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
 
     /** Returns which backends get new sessions from HAProxy. */
     public BackendsReceivingTraffic proxies() {
-        return isSilent() && death().isEmpty()
+        BackendsReceivingTraffic read = isSilent() && death().isEmpty()
                 ? BackendsReceivingTraffic.SILENT
                 : applier.reading().proxies(onlyProxy);
+        return applier.withheld()
+                .<BackendsReceivingTraffic>map(
+                        withheld -> new DryRunServerStates(read, actual(), servers(), withheld.changes()))
+                .orElse(read);
     }
 
     /**
@@ -257,9 +265,7 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
     /** Returns what differs between services.yaml and a hand-written haproxy.cfg. */
     private Stream<Cause> differences(Instant now) {
         return Stream.concat(
-                Stream.concat(
-                        applier.withheld().map(changes -> changes.note(now)).stream(),
-                        steering().causes(now)),
+                steering().causes(now),
                 applier.comparison().stream().flatMap(compared -> ConfigMismatchWarnings.of(compared, now)));
     }
 

@@ -41,7 +41,8 @@ record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
         while (!DrainText.isEmpty(drain)) {
             Duration waited = Duration.ofNanos(System.nanoTime() - began);
             if (waited.compareTo(timeout) >= 0) {
-                printResult(terminal.bad(left + " after " + timeout.toSeconds() + " s; the drain stays in force"));
+                printResult(terminal.bad(left + " after " + timeout.toSeconds() + " s; "
+                        + (DrainText.isDryRun(drain) ? "a dry run moves no client" : "the drain stays in force")));
                 if (drain.closes().isPresent() && DrainText.sessions(drain) > 0) {
                     printResult(
                             "WebSockets and streams last until the application ends them: stop or restart its containers, and repeat this command");

@@ -52,10 +52,12 @@ public final class ExplainRoutingCommand extends JsonOutputBaseCommand {
         JsonNode response;
         Optional<SuspectedPartition> isolation = Optional.empty();
         Optional<NameJson> steps = Optional.empty();
+        boolean observed = false;
         try {
             StatusJson.Status status = sidecar.get("/api/v1/status", StatusJson.Status.class);
             status.registry().error().map(LoadedConfiguration::lastGoodIsUsed).ifPresent(terminal()::remark);
             isolation = status.isolation();
+            observed = status.haproxy().observed().orElse(false);
             steps = steps(sidecar);
             if (steps.filter(name -> name.service().isEmpty()).isPresent()) {
                 NameJson unserved = steps.get();
@@ -73,13 +75,14 @@ public final class ExplainRoutingCommand extends JsonOutputBaseCommand {
         ServiceJson.Service service = ApiJsonMapper.read(response, ServiceJson.Service.class);
         Optional<SuspectedPartition> cut = isolation;
         Optional<NameJson> visit = steps;
+        boolean dryRun = observed;
         if (visit.isPresent() && response instanceof ObjectNode fields) {
             fields.set("steps", ApiJsonMapper.tree(visit.get().steps()));
             visit.get().curl().ifPresent(command -> fields.put("curl", command));
         }
         return tell(response, !service.serving().isEmpty(), terminal -> {
             StatusTable.printIsolation(terminal, cut);
-            print(terminal, service);
+            print(terminal, service, dryRun);
             visit.ifPresent(name -> RequestTraceText.print(terminal, name));
         });
     }
@@ -119,17 +122,21 @@ public final class ExplainRoutingCommand extends JsonOutputBaseCommand {
                 BackendTrafficDetails.Source.NOTHING);
     }
 
-    private static void print(Terminal terminal, ServiceJson.Service service) {
+    private static void print(Terminal terminal, ServiceJson.Service service, boolean dryRun) {
         PrintWriter out = terminal.out();
+        if (dryRun) {
+            out.println(terminal.faint("Dry run: the arrows, states and weights are HAProxy's own."));
+        }
         out.println(terminal.strong(service.name())
                 + (service.serving().isEmpty() ? terminal.bad(StatusTable.down(service)) : " is served by"));
-        StatusTable.printNotes(terminal, service.panic(), service.muted());
+        StatusTable.printNotes(terminal, service.panic(), service.muted(), dryRun);
         service.discovered().ifPresent(route -> out.println(terminal.faint("  " + DiscoveredRouteText.origin(route))));
         for (ServiceJson.Backend backend : service.backends()) {
             String line = "%s %-40s %-6s weight %3d  on %s: %s"
                     .formatted(
                             backend.serving() ? "→" : " ",
-                            backend.backend(),
+                            backend.backend()
+                                    + backend.server().map(" (%s)"::formatted).orElse(""),
                             backend.state(),
                             backend.weight(),
                             backend.node(),
@@ -148,7 +155,8 @@ public final class ExplainRoutingCommand extends JsonOutputBaseCommand {
                     .flatMap(ServiceJson.LastCheck::said)
                     .ifPresent(said -> out.println(terminal.faint("    its last check said: " + said)));
         }
-        service.actions().ifPresent(actions -> out.println("Actions in HAProxy: " + actions.summary()));
+        String heading = dryRun ? "Actions in HAProxy, if this were no dry run: " : "Actions in HAProxy: ";
+        service.actions().ifPresent(actions -> out.println(heading + actions.summary()));
         RedisPrimaryText.explain(terminal, service);
         service.fromContainers().ifPresent(access -> {
             out.println(terminal.strong("From a container on any node:"));

@@ -1,11 +1,15 @@
 package org.bolabaden.outrider.cli.inspect;
 
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Locale;
+import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange.WithheldAction;
 import org.bolabaden.outrider.apply.haproxy.traffic.Observation;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.report.history.DryRunBackendReport;
+import org.bolabaden.outrider.report.history.DryRunChangeSummary;
 import org.bolabaden.outrider.report.history.ObservationReport;
 import org.bolabaden.outrider.report.history.ObservationReport.ObservationGroup;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +42,26 @@ public final class DryRunReportCommand extends JsonOutputBaseCommand {
             if (!report.observing()) {
                 terminal.say("Outrider runs without --observe, so it adds nothing to this report.");
             }
+            report.backends().orElse(List.of()).forEach(backend -> print(terminal, backend));
             print(terminal, report.outages(), "AHEAD");
             print(terminal, report.slow(), "LASTED");
             print(terminal, report.unconfirmed(), "LASTED");
         });
+    }
+
+    private static void print(Terminal terminal, DryRunBackendReport backend) {
+        terminal.say(terminal.strong(backend.backend())
+                + backend.actions().map(line -> ": " + line).orElse(""));
+        if (backend.changes().isEmpty()) {
+            terminal.say("  Outrider would have changed nothing.");
+        }
+        for (DryRunChangeSummary summary : backend.changes()) {
+            terminal.say("  " + summary.change() + ".");
+            terminal.say("    Why:  " + summary.why());
+            terminal.say("    Gain: " + summary.gain());
+            terminal.say("    Risk: " + summary.risk());
+        }
+        terminal.say("");
     }
 
     private static void print(Terminal terminal, ObservationGroup group, String time) {
@@ -51,9 +71,10 @@ public final class DryRunReportCommand extends JsonOutputBaseCommand {
         }
         int width =
                 group.entries().stream().mapToInt(one -> one.server().length()).reduce("SERVER".length(), Math::max);
-        String row = "  %-21s %-" + width + "s %9s %9s %7s %8s  %s";
+        String row = "  %-21s %-" + width + "s %9s %9s %7s %8s  %-11s  %s";
         terminal.say("  " + group.summary());
-        terminal.say(terminal.faint(row.formatted("BEGAN", "SERVER", time, "REQUESTS", "FAILED", "RETRIES", "WHY")));
+        terminal.say(terminal.faint(
+                row.formatted("BEGAN", "SERVER", time, "REQUESTS", "FAILED", "RETRIES", "ACTION", "WHY")));
         group.entries()
                 .forEach(one -> terminal.say(row.formatted(
                         one.began().truncatedTo(ChronoUnit.SECONDS),
@@ -62,6 +83,7 @@ public final class DryRunReportCommand extends JsonOutputBaseCommand {
                         one.requests(),
                         one.failed(),
                         one.retries(),
+                        one.action().map(WithheldAction::word).orElse("none"),
                         why(one))));
         if (group.count() > group.entries().size()) {
             terminal.say(terminal.faint("  " + (group.count() - group.entries().size()) + " more: raise --limit"));

@@ -140,7 +140,7 @@ public final class SimulateOutageCommand extends JsonOutputBaseCommand {
         } else {
             terminal.say(terminal.strong(line) + terminal.faint("  instead of " + names(before)));
         }
-        StatusTable.printNotes(terminal, service.panic(), service.allMuted());
+        StatusTable.printNotes(terminal, service.panic(), service.allMuted(), false);
         if (!drained(service).isEmpty()) {
             terminal.say(terminal.faint("  drained: " + names(drained(service))));
         }

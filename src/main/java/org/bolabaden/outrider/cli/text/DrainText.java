@@ -16,11 +16,20 @@ public final class DrainText {
 
     /** Describes a drain in one line: its target, start, reason and end. */
     public static String sentence(Drain drain) {
-        return drain.kind() + " " + drain.target() + " is drained since " + seconds(drain.since())
+        return drain.kind() + " " + drain.target()
+                + (isDryRun(drain) ? " would be drained since " : " is drained since ") + seconds(drain.since())
                 + drain.reason().map(why -> ": " + why).orElse("")
                 + drain.until().map(end -> ", until " + seconds(end)).orElse("")
-                + (drain.closes().isPresent() ? ", closed for clients" : drain.forced() ? ", forced" : "")
-                + (drain.by().isEmpty() ? "" : ", by " + drain.by());
+                + (drain.closes().isPresent() && !isDryRun(drain)
+                        ? ", closed for clients"
+                        : drain.forced() ? ", forced" : "")
+                + (drain.by().isEmpty() ? "" : ", by " + drain.by())
+                + (isDryRun(drain) ? " (dry run: HAProxy is not changed)" : "");
+    }
+
+    /** Returns true if the drain is saved, and not applied to HAProxy. */
+    public static boolean isDryRun(Drain drain) {
+        return drain.dryRun().orElse(false);
     }
 
     private static Instant seconds(Instant time) {

@@ -182,7 +182,11 @@ public final class StatusTable {
         String name = service.name() + service.port().map(port -> ":" + port).orElse("");
         terminal.say((service.serving().isEmpty() ? terminal.bad(name + down(service)) : terminal.strong(name))
                 + traffic(service));
-        printNotes(terminal, service.panic(), service.muted());
+        printNotes(
+                terminal,
+                service.panic(),
+                service.muted(),
+                status.haproxy().observed().orElse(false));
         service.discovered().ifPresent(route -> terminal.say(terminal.faint("  " + DiscoveredRouteText.origin(route))));
         RedisPrimaryText.summary(terminal, service);
         service.backends().forEach(backend -> {
@@ -227,6 +231,7 @@ public final class StatusTable {
     private static String name(Service service, Backend backend) {
         return (backend.serving() ? "  → " : "    ")
                 + backend.backend()
+                + backend.server().map(server -> " (" + server + ")").orElse("")
                 + (backend.local() ? " (local)" : "")
                 + (RedisPrimaryText.isPrimary(service, backend.backend()) ? " (primary)" : "");
     }
@@ -252,9 +257,11 @@ public final class StatusTable {
     }
 
     /** Prints a line if the service is in panic mode, and another if its events are muted. */
-    public static void printNotes(Terminal terminal, Optional<String> panic, Optional<String> muted) {
-        panic.ifPresent(why -> terminal.say(terminal.bad(
-                "  panic: " + why + "; health checks are ignored, so backends that are down get sessions too")));
+    public static void printNotes(Terminal terminal, Optional<String> panic, Optional<String> muted, boolean dryRun) {
+        String effect = dryRun
+                ? "Outrider would take no backend out"
+                : "health checks are ignored, so backends that are down get sessions too";
+        panic.ifPresent(why -> terminal.say(terminal.bad("  panic: " + why + "; " + effect)));
         muted.ifPresent(why -> terminal.say(terminal.faint("  events muted: " + why)));
     }
 
@@ -271,6 +278,15 @@ public final class StatusTable {
 
     /** Returns the plan's reason if the backend's state or weight differs from what its verdict alone would give. */
     private static String special(Backend backend) {
+        if (backend.withheld().isPresent()) {
+            return "; "
+                    + (backend.up() && !isFailing(backend)
+                            ? backend.planReason()
+                            : backend.withheld().get());
+        }
+        if (backend.planReason().equals(backend.status() + ": " + backend.reason())) {
+            return "";
+        }
         boolean ready = backend.state().equals("ready");
         boolean whole = backend.share().isEmpty() && (backend.weight() > 0 || backend.fullWeight() == 0);
         return backend.up() == ready && (!ready || whole) ? "" : "; " + backend.planReason();

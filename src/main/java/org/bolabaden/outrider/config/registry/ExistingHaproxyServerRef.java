@@ -7,6 +7,11 @@ package org.bolabaden.outrider.config.registry;
  * @param paused whether it is drained or in maintenance in HAProxy, so that its absence is planned
  */
 public record ExistingHaproxyServerRef(String backend, String name, boolean backup, boolean paused, Checking checking) {
+    /** Returns the name as HAProxy's commands and log have it: {@code backend/server}. */
+    public String fullName() {
+        return backend + "/" + name;
+    }
+
     /** When Outrider checks the server. */
     public enum Checking {
         /** services.yaml has the check or the Sentinels, so the server is checked like any written backend. */

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
@@ -296,10 +297,19 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     @Override
     public List<Cause> causes(Instant now) {
         return Stream.concat(
-                        report.causes(now, watchTime()).stream(),
+                        report.causes(now, watchTime(), this::followedName).stream(),
                         overloaded.entrySet().stream()
                                 .map(pool -> PoolWeightTrackers.overload(pool.getKey(), pool.getValue(), now)))
                 .toList();
+    }
+
+    private Optional<String> followedName(BackendId id) {
+        return Stream.ofNullable(inputs.rotation().get().services().get(id.service()))
+                .flatMap(members -> members.service().backends().stream())
+                .filter(backend -> backend.id().equals(id))
+                .flatMap(backend -> backend.followed().stream())
+                .map(ExistingHaproxyServerRef::fullName)
+                .findFirst();
     }
 
     /** Returns the sites of which many requests fail while no backend is to blame. */

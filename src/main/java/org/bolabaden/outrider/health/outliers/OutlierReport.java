@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -92,26 +93,27 @@ record OutlierReport(
      * Returns the suspected or ejected backends as faults for {@code outrider status}.
      *
      * @param watchTime the present time by the monotonic clock of outlier detection
+     * @param servers gives the name that a backend has in a followed HAProxy
      */
-    List<Cause> causes(Instant now, Instant watchTime) {
+    List<Cause> causes(Instant now, Instant watchTime, Function<BackendId, Optional<String>> servers) {
         List<Cause> causes = new ArrayList<>();
 
         suspicions.forEach((backend, suspicion) -> {
             if (!(suspicion instanceof Trial trial)
                     || watchTime.isAfter(trial.suspected().plus(WORTH_TELLING))) {
-                causes.add(cause(backend, suspicion, now));
+                causes.add(cause(backend, servers.apply(backend), suspicion, now));
             }
         });
         return causes;
     }
 
-    private static Cause cause(BackendId backend, OutlierState suspicion, Instant now) {
+    private static Cause cause(BackendId backend, Optional<String> server, OutlierState suspicion, Instant now) {
         String service = backend.service().value();
         return new Cause(
                 CauseKind.OUTLIER,
                 backend.toString(),
                 Condition.TROUBLE,
-                "a backend of " + service + " fails clients' requests",
+                server.map(name -> "server " + name).orElse("a backend of " + service) + " fails clients' requests",
                 suspicion instanceof Ejection
                         ? "the other copies serve its traffic"
                         : "it gets a small share of the traffic to test its recovery",

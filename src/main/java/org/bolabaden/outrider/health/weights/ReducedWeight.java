@@ -8,7 +8,22 @@ import org.bolabaden.outrider.config.registry.values.Percent;
  * @param why the evidence, such as {@code slow: 260 ms, the others 52 ms}
  */
 public record ReducedWeight(Percent percent, String why) {
+    /** The beginning of the reason of a server that loses weight for its latency. */
+    public static final String SLOW = "slow: ";
+
+    static final String ON_TRIAL = "on trial with a reduced weight, and may be ejected as an outlier, because ";
+    static final String FAILURES = "% of its requests fail, while the others fail ";
     static final String RETURNING = "its weight is being restored gradually";
+
+    /** Returns true if the server loses weight because its requests fail. */
+    public boolean isForErrors() {
+        return why.startsWith(ON_TRIAL) || why.contains(FAILURES);
+    }
+
+    /** Returns the reason without what the lowered weight means for the server. */
+    public String evidence() {
+        return why.startsWith(ON_TRIAL) ? why.substring(ON_TRIAL.length()) : why;
+    }
 
     /** Returns true if the server is no longer slow or failing. */
     public boolean isReturning() {

@@ -163,12 +163,11 @@ final class ServerWeightState {
     private String why(LatencyAndErrorCost cost, Optional<String> suspicion) {
         if (cost.isMostlyFailures()) {
             return suspicion
-                    .map(evidence -> "on trial with a reduced weight," + " and may be ejected as an outlier, because "
-                            + evidence)
+                    .map(evidence -> ReducedWeight.ON_TRIAL + evidence)
                     .orElseGet(() -> failuresBeside(cost.peers()));
         }
         return slow && cost.deserved() < 1
-                ? "slow: " + millis(times.mean()) + ", the others "
+                ? ReducedWeight.SLOW + millis(times.mean()) + ", the others "
                         + millis(cost.peers().time())
                 : ReducedWeight.RETURNING;
     }
@@ -196,8 +195,8 @@ final class ServerWeightState {
     }
 
     private String failuresBeside(PoolRequestTotals peers) {
-        return Math.max(1, Math.round(100 * errors.rate())) + "% of its requests fail, while the others fail "
-                + Math.round(100 * peers.failing()) + "%";
+        return Math.max(1, Math.round(100 * errors.rate())) + ReducedWeight.FAILURES + Math.round(100 * peers.failing())
+                + "%";
     }
 
     static String millis(double seconds) {

@@ -11,12 +11,15 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.bolabaden.outrider.apply.haproxy.desired.AllowedActions;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.DrainTargetParser;
 import org.bolabaden.outrider.report.api.json.OverviewJson;
@@ -98,12 +101,27 @@ public class HistoryResource {
         try {
             return ObservationReport.of(
                     stages.settings().haproxy().observed(),
+                    observedBackends(),
                     stages.history().observations(since.map(Instant::parse).orElse(Instant.EPOCH)),
                     checked(limit));
         } catch (DateTimeException malformed) {
             throw new BadRequestException(
                     "the parameter 'since' is not a time," + " expected one such as 2026-11-28T10:00:00Z");
         }
+    }
+
+    /** Returns the backends of a dry run by their names in HAProxy, each with what Outrider may do there. */
+    private Map<String, Optional<String>> observedBackends() {
+        Map<String, Optional<String>> backends = new HashMap<>();
+        stages.haproxy()
+                .filter(_ -> stages.settings().haproxy().observed())
+                .ifPresent(haproxy -> haproxy.steering()
+                        .backends()
+                        .forEach((service, backend) -> backends.put(
+                                backend,
+                                Optional.ofNullable(haproxy.actions().get(new ServiceName(service)))
+                                        .map(AllowedActions::summary))));
+        return backends;
     }
 
     /** Returns the latency and weight of each of a service's servers in the last ten minutes. An unknown service has no servers. */

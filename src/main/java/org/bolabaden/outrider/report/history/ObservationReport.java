@@ -3,6 +3,8 @@ package org.bolabaden.outrider.report.history;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.traffic.Observation;
 import org.bolabaden.outrider.apply.haproxy.traffic.Observation.Finding;
 import org.bolabaden.outrider.support.json.JsonRecord;
@@ -11,10 +13,15 @@ import org.bolabaden.outrider.support.json.JsonRecord;
  * What an observing Outrider would have gained and risked in a period. Pure.
  *
  * @param observing false if Outrider steers now, and adds no observations
+ * @param backends what Outrider would have done to each backend; absent from the sidecar of an earlier release
  */
 @RegisterForReflection
 public record ObservationReport(
-        boolean observing, ObservationGroup outages, ObservationGroup slow, ObservationGroup unconfirmed)
+        boolean observing,
+        ObservationGroup outages,
+        ObservationGroup slow,
+        ObservationGroup unconfirmed,
+        Optional<List<DryRunBackendReport>> backends)
         implements JsonRecord {
     /**
      * The observations of one kind. The sums cover the whole period.
@@ -32,7 +39,13 @@ public record ObservationReport(
             long retries,
             List<Observation> entries) {}
 
-    public static ObservationReport of(boolean observing, List<Observation> all, int limit) {
+    /**
+     * Sums up the observations of a period, which are given the newest first.
+     *
+     * @param actions the backends that HAProxy has now, each with the line that says what Outrider may do there
+     */
+    public static ObservationReport of(
+            boolean observing, Map<String, Optional<String>> actions, List<Observation> all, int limit) {
         return new ObservationReport(
                 observing,
                 group("Outages", "Outrider was ahead of HAProxy by", only(Finding.OUTAGE, all), limit),
@@ -45,7 +58,8 @@ public record ObservationReport(
                         "Removals that HAProxy never confirmed",
                         "Outrider would have kept a server out for",
                         only(Finding.UNCONFIRMED, all),
-                        limit));
+                        limit),
+                Optional.of(DryRunBackendReport.of(actions, all)));
     }
 
     private static List<Observation> only(Finding kind, List<Observation> all) {

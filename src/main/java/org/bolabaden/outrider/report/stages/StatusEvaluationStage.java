@@ -15,6 +15,7 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.report.verdict.ContainerLogsAdvice;
 import org.bolabaden.outrider.report.verdict.CrashLoops;
+import org.bolabaden.outrider.report.verdict.DryRunWording;
 import org.bolabaden.outrider.report.verdict.LatestVerdict;
 import org.bolabaden.outrider.report.verdict.NodeState;
 import org.bolabaden.outrider.report.verdict.RedeployGraceTimers;
@@ -119,7 +120,7 @@ public final class StatusEvaluationStage implements Stage {
         Verdict present = Verdict.of(state, updates.excused(state.now()));
         updates = updates.after(present, state.now());
         loops = loops.after(present, state.now());
-        Verdict advised = loops.addedTo(present).with(advice(all)::addedTo);
+        Verdict advised = DryRunWording.inHeadline(loops.addedTo(present)).with(advice(all)::addedTo);
         return new NodeStateWithVerdict(state, published.publish(all.history().dated(advised)));
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -60,6 +61,7 @@ final class OverallStatusEvaluator {
                                 .toList(),
                         services.causes(ofNodes.failed()))
                 .flatMap(List::stream)
+                .map(DryRunWording.appliesTo(facts.noted()) ? DryRunWording::of : UnaryOperator.<Cause>identity())
                 .sorted(WORST_FIRST)
                 .toList();
     }

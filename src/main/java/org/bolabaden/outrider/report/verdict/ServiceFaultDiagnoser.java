@@ -185,7 +185,9 @@ final class ServiceFaultDiagnoser {
                 CauseKind.BACKEND,
                 service.name() + "/" + backend.name(),
                 Condition.TROUBLE,
-                "a backend of " + service.name() + " on " + words.node(backend.node())
+                backend.server()
+                                .map(server -> "server " + server)
+                                .orElseGet(() -> "a backend of " + service.name() + " on " + words.node(backend.node()))
                         + (backend.isDown() ? " is down" : " is flapping"),
                 "",
                 why(backend),

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -106,7 +107,9 @@ record ServiceStateAssembler(NodeState state) {
                 failure.filter(why -> NO_HOST.contains(why.kind())).isPresent(),
                 state.planned().reason(backend).isPresent() || backend.isPaused(),
                 out.isPresent() ? state.now() : state.downSince().getOrDefault(backend.id(), verdict.since()),
-                out.map(BackendsReceivingTraffic.Out::reason).orElse(verdict.up() ? server.reason() : verdict.reason()),
-                failure.map(_ -> state.findings().checks().get(backend.id())));
+                out.map(BackendsReceivingTraffic.Out::reason)
+                        .orElse(verdict.up() ? served.reason(server) : verdict.reason()),
+                failure.map(_ -> state.findings().checks().get(backend.id())),
+                backend.followed().map(ExistingHaproxyServerRef::fullName));
     }
 }

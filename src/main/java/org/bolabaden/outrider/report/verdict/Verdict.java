@@ -63,6 +63,10 @@ public record Verdict(
                 condition, headline, causes.stream().map(change).toList(), services, nodes, unverified, pending, grace);
     }
 
+    Verdict headed(String other) {
+        return new Verdict(condition, other, causes, services, nodes, unverified, pending, grace);
+    }
+
     public Verdict allowing(RedeployAlertSuppression other) {
         return new Verdict(condition, headline, causes, services, nodes, unverified, pending, other);
     }

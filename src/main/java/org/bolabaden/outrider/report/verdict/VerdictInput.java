@@ -121,6 +121,7 @@ public record VerdictInput(
      * @param silent true if not even its host answers
      * @param planned whether it is drained or in a maintenance window
      * @param fault why its checks fail, if that is no fault of the backend
+     * @param server its name in a followed HAProxy, as {@code backend/server}
      */
     public record OfBackend(
             String name,
@@ -131,7 +132,21 @@ public record VerdictInput(
             boolean planned,
             Instant since,
             String why,
-            Optional<NonBackendCheckFailure> fault) {
+            Optional<NonBackendCheckFailure> fault,
+            Optional<String> server) {
+        /** Creates the facts of a backend that is no server of a followed HAProxy. */
+        public OfBackend(
+                String name,
+                String node,
+                BackendVerdict.Status status,
+                boolean serving,
+                boolean silent,
+                boolean planned,
+                Instant since,
+                String why,
+                Optional<NonBackendCheckFailure> fault) {
+            this(name, node, status, serving, silent, planned, since, why, fault, Optional.empty());
+        }
 
         /** Creates the facts of a backend whose checks have no {@link NonBackendCheckFailure}. */
         public OfBackend(

@@ -54,6 +54,7 @@ public final class EventLog implements EventSink, AutoCloseable {
     private final Thread writer;
     private long lastId;
     private volatile boolean closed;
+    private volatile boolean dryRun;
 
     /**
      * Creates the log and starts its writer.
@@ -93,8 +94,21 @@ public final class EventLog implements EventSink, AutoCloseable {
         this.writer = Thread.ofPlatform().name("event-log").daemon().start(this::write);
     }
 
+    /** Reports all further events as those of a dry run. */
+    public void beginDryRun() {
+        dryRun = true;
+    }
+
     @Override
     public void emit(Event event) {
+        if (dryRun) {
+            DryRunEvents.of(event).ifPresent(this::record);
+        } else {
+            record(event);
+        }
+    }
+
+    private void record(Event event) {
         RecordedEvent recorded;
         boolean admitted;
         synchronized (recent) {

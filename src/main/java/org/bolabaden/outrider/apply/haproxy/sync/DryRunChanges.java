@@ -4,55 +4,85 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange.LoweredWeight;
+import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange.WithheldAction;
 import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServicePlan;
 
 /**
- * What an observing Outrider would do now about faults. Both maps give the reason, by {@code backend/server}. Pure.
+ * What Outrider would do now, were it not in a dry run. It follows from the commands that are due, so it has nothing that Outrider would
+ * leave to HAProxy or to the operator. Pure.
  *
- * @param removed the servers that HAProxy uses, and Outrider would take out; an operator's drain is no fault
- * @param lowered the servers whose weight Outrider would lower
+ * @param byServer by {@code backend/server}
  */
-public record DryRunChanges(Map<String, String> removed, Map<String, String> lowered) {
-    public static final DryRunChanges NONE = new DryRunChanges(Map.of(), Map.of());
+public record DryRunChanges(Map<String, WithheldChange> byServer) {
+    public static final DryRunChanges NONE = new DryRunChanges(Map.of());
 
     static DryRunChanges of(List<RuntimeApiCommand> due, DesiredAndActualState compared) {
         if (due.isEmpty()) {
             return NONE;
         }
         Set<ServerRef> out = new HashSet<>();
-        Set<String> weighted = new HashSet<>();
+        Map<ServerRef, Integer> weights = new HashMap<>();
         for (RuntimeApiCommand command : due) {
             switch (command) {
                 case RuntimeApiCommand.HealthDown _, RuntimeApiCommand.SetState _ -> out.add(command.server());
-                // A server of weight 1 loses its share when the others are raised.
-                case RuntimeApiCommand.SetWeight _ ->
-                    weighted.add(command.server().backend());
+                case RuntimeApiCommand.SetWeight set ->
+                    weights.put(set.server(), set.weight().value());
                 default -> {}
             }
         }
-        DryRunChanges changes = new DryRunChanges(new HashMap<>(), new HashMap<>());
-        compared.plan().services().values().stream()
-                .flatMap(service -> service.servers().stream())
-                .forEach(server -> {
-                    ServerRef ref =
-                            compared.mapping().servers().get(server.backend().id());
-                    if (ref != null) {
-                        changes.add(ref, server, out.contains(ref), weighted.contains(ref.backend()));
-                    }
-                });
-        return changes;
+        ToIntFunction<ServerRef> weightOf = ref -> weights.getOrDefault(
+                ref, compared.actual().server(ref).map(ServerState::weight).orElse(0));
+        Map<String, WithheldChange> changes = new HashMap<>();
+        for (ServicePlan service : compared.plan().services().values()) {
+            Map<ServerRef, ServerPlan> servers = mapped(service, compared);
+            // A server of weight 1 loses its share when the others are raised.
+            boolean weighted = servers.keySet().stream().anyMatch(weights::containsKey);
+            servers.forEach((ref, server) -> {
+                if (out.contains(ref) && server.admin() != ServerPlan.Admin.READY) {
+                    changes.put(ref.toString(), WithheldChange.removal(server));
+                } else if (weighted
+                        && server.share().filter(share -> !share.isReturning()).isPresent()) {
+                    changes.put(ref.toString(), lowering(ref, server, servers.keySet(), weightOf));
+                }
+            });
+        }
+        return new DryRunChanges(changes);
     }
 
-    private void add(ServerRef ref, ServerPlan server, boolean out, boolean weighted) {
-        if (out && server.admin() == ServerPlan.Admin.MAINT) {
-            removed.put(ref.toString(), server.reason());
-        } else if (weighted) {
-            server.share()
-                    .filter(share -> !share.isReturning())
-                    .ifPresent(share -> lowered.put(ref.toString(), share.why()));
+    private static Map<ServerRef, ServerPlan> mapped(ServicePlan service, DesiredAndActualState compared) {
+        Map<ServerRef, ServerPlan> servers = new HashMap<>();
+        for (ServerPlan server : service.servers()) {
+            ServerRef ref = compared.mapping().servers().get(server.backend().id());
+            if (ref != null) {
+                servers.put(ref, server);
+            }
         }
+        return servers;
+    }
+
+    private static WithheldChange lowering(
+            ServerRef ref, ServerPlan server, Set<ServerRef> pool, ToIntFunction<ServerRef> weightOf) {
+        int others = pool.stream()
+                .filter(other -> !other.equals(ref))
+                .mapToInt(weightOf)
+                .max()
+                .orElse(0);
+        return new WithheldChange(
+                WithheldAction.WEIGHTS,
+                WithheldChange.evidence(server),
+                Optional.of(new LoweredWeight(weightOf.applyAsInt(ref), others)));
+    }
+
+    /** Returns the change that a fault of the server would cause. An operator's drain is no fault. */
+    public Optional<WithheldChange> forFault(String server) {
+        return Optional.ofNullable(byServer.get(server)).filter(change -> change.action() != WithheldAction.DRAIN);
     }
 }

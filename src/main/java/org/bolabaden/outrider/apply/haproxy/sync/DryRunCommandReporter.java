@@ -32,12 +32,16 @@ public final class DryRunCommandReporter {
 
     /** Takes the commands that are due. They stay due, so each kind is reported once for a server, until it is no longer needed. */
     void take(List<RuntimeApiCommand> due, DesiredAndActualState compared) {
+        List<RuntimeApiCommand> changing = due.stream()
+                .filter(command -> changesSomething(command, compared.actual()))
+                .toList();
+        changes = DryRunChanges.of(changing, compared);
         Set<List<Object>> now = new HashSet<>();
         Map<ServerRef, DesiredState.Server> servers =
                 due.isEmpty() ? Map.of() : compared.desired().byRef();
-        for (RuntimeApiCommand command : due) {
+        for (RuntimeApiCommand command : changing) {
             List<Object> kind = List.of(command.server(), command.getClass());
-            if (changesSomething(command, compared.actual()) && now.add(kind) && !open.contains(kind)) {
+            if (now.add(kind) && !open.contains(kind)) {
                 report(
                         command,
                         Optional.ofNullable(servers.get(command.server())).map(DesiredState.Server::backend),
@@ -45,11 +49,6 @@ public final class DryRunCommandReporter {
             }
         }
         open = now;
-        changes = DryRunChanges.of(
-                due.stream()
-                        .filter(command -> changesSomething(command, compared.actual()))
-                        .toList(),
-                compared);
     }
 
     public DryRunChanges changes() {
@@ -70,7 +69,7 @@ public final class DryRunCommandReporter {
         String why = backend.map(id -> plan.services().get(id.service())).stream()
                 .flatMap(service -> service.servers().stream())
                 .filter(server -> backend.equals(Optional.of(server.backend().id())))
-                .map(server -> " (" + server.reason() + ")")
+                .map(server -> " (" + WithheldChange.evidence(server) + ")")
                 .findFirst()
                 .orElse("");
         String line = "Outrider would have " + words(command) + why;
@@ -79,9 +78,10 @@ public final class DryRunCommandReporter {
                 .reason(line));
     }
 
-    private static String words(RuntimeApiCommand command) {
+    private String words(RuntimeApiCommand command) {
         return switch (command) {
-            case RuntimeApiCommand.HealthDown _ -> "taken " + command.server() + " out";
+            case RuntimeApiCommand.HealthDown _ ->
+                isEjection(command.server()) ? "ejected " + command.server() : "taken " + command.server() + " out";
             case RuntimeApiCommand.HealthUp _ -> "brought " + command.server() + " back";
             case RuntimeApiCommand.SetWeight set -> "given " + command.server() + " the weight " + set.weight();
             case RuntimeApiCommand.AddServer _ -> "added " + command.server();
@@ -89,9 +89,14 @@ public final class DryRunCommandReporter {
         };
     }
 
+    private boolean isEjection(ServerRef server) {
+        return changes.forFault(server.toString())
+                .filter(change -> change.action() == WithheldChange.WithheldAction.EJECT)
+                .isPresent();
+    }
+
     /** Returns the note for the status. */
     public Cause note(Instant now) {
-
         return new Cause(
                 CauseKind.OBSERVING,
                 "",

@@ -3,8 +3,12 @@ package org.bolabaden.outrider.apply.haproxy.traffic;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange;
+import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange.LoweredWeight;
+import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange.WithheldAction;
 import org.bolabaden.outrider.apply.haproxy.traffic.Observation.Finding;
 import org.bolabaden.outrider.apply.haproxy.traffic.Observation.Progress;
 import org.bolabaden.outrider.support.observe.PrintableText;
@@ -16,7 +20,9 @@ final class DryRunObservationAccumulator {
     private final Finding kind;
     private final String server;
     private final Instant began;
-    private final String why;
+    private WithheldChange change;
+    private Optional<LoweredWeight> lowest;
+    private long othersRequests;
     private long requests;
     private long failed;
     private long retries;
@@ -24,16 +30,18 @@ final class DryRunObservationAccumulator {
     private ResponseTimes others = ResponseTimes.NONE;
     private Observation figures;
 
-    DryRunObservationAccumulator(Finding kind, String server, String why, Instant began) {
-        this.kind = kind;
+    DryRunObservationAccumulator(String server, WithheldChange change, Instant began) {
+        this.kind = change.action() == WithheldAction.WEIGHTS ? Finding.SLOW : Finding.UNCONFIRMED;
         this.server = server;
-        this.why = PrintableText.line(why, 200);
+        this.change = change;
+        this.lowest = change.weights();
         this.began = began.truncatedTo(ChronoUnit.MILLIS);
         this.figures = at(began);
     }
 
-    /** Adds what happened between two readings, which are by {@code backend/server}. */
-    void count(Map<String, ServerCounters> earlier, Map<String, ServerCounters> now, int threadGroups) {
+    /** Adds what happened between two readings, which like the pool's servers are by {@code backend/server}. */
+    void count(
+            Map<String, ServerCounters> earlier, Map<String, ServerCounters> now, List<String> pool, int threadGroups) {
         ServerCounters after = now.getOrDefault(server, ServerCounters.NONE);
         ServerCounters before = base(earlier.getOrDefault(server, after), after);
         long repeated = after.faults().repeated() - before.faults().repeated();
@@ -42,14 +50,34 @@ final class DryRunObservationAccumulator {
         retries += repeated + after.faults().redispatched() - before.faults().redispatched();
         if (kind == Finding.SLOW) {
             own = own.plus(times(before, after, threadGroups));
-            String backend = server.substring(0, server.indexOf('/') + 1);
-            now.forEach((other, counters) -> {
-                if (other.startsWith(backend) && !other.equals(server)) {
-                    others = others.plus(
-                            times(base(earlier.getOrDefault(other, counters), counters), counters, threadGroups));
-                }
-            });
         }
+        for (String other : pool) {
+            ServerCounters counters = now.get(other);
+            if (counters != null && !other.equals(server)) {
+                countOther(base(earlier.getOrDefault(other, counters), counters), counters, threadGroups);
+            }
+        }
+    }
+
+    private void countOther(ServerCounters before, ServerCounters after, int threadGroups) {
+        othersRequests += after.sessionsTotal() - before.sessionsTotal();
+        if (kind == Finding.SLOW) {
+            others = others.plus(times(before, after, threadGroups));
+        }
+    }
+
+    /** Takes the change that is withheld now. As the reason for a spell, errors outweigh latency, and latency all else. */
+    void follow(WithheldChange now) {
+        if (now.isForErrors() || (now.isForLatency() && !change.isForErrors())) {
+            change = now;
+        }
+        now.weights()
+                .filter(weights -> lowest.map(weights::isBelow).orElse(true))
+                .ifPresent(weights -> lowest = Optional.of(weights));
+    }
+
+    WithheldAction action() {
+        return change.action();
     }
 
     /** Counters begin anew after a reload or {@code clear counters all}. */
@@ -86,14 +114,19 @@ final class DryRunObservationAccumulator {
                 retries,
                 millis(own),
                 millis(others),
-                reason());
+                reason(),
+                Optional.of(change.action()),
+                lowest,
+                Optional.of(Math.max(0, othersRequests)));
     }
 
-    /** A spell's means say more than the first few responses, on which the weight was lowered. */
+    /** A slow spell's means say more than the first few responses, on which the weight was lowered. */
     private String reason() {
         return millis(own)
-                .flatMap(mean -> millis(others).map(rest -> "latency " + mean + " ms, the others " + rest + " ms"))
-                .orElse(why);
+                .filter(_ -> change.isForLatency())
+                .flatMap(mean ->
+                        millis(others).map(rest -> Observation.LATENCY + mean + " ms, the others " + rest + " ms"))
+                .orElseGet(() -> PrintableText.line(change.why(), 200));
     }
 
     private static Optional<Long> millis(ResponseTimes times) {

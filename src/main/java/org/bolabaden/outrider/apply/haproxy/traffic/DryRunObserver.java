@@ -6,8 +6,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.sync.DryRunChanges;
+import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange;
+import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange.WithheldAction;
 import org.bolabaden.outrider.apply.haproxy.traffic.Observation.Finding;
 import org.bolabaden.outrider.apply.haproxy.traffic.Observation.Progress;
 
@@ -39,9 +43,12 @@ public final class DryRunObserver {
             Map<String, ServerCounters> now,
             int threadGroups,
             Instant at) {
+        Map<String, List<String>> pools = open.isEmpty()
+                ? Map.of()
+                : now.keySet().stream().collect(Collectors.groupingBy(Observation::backendOf));
         Map.copyOf(open).forEach((server, one) -> {
             if (now.containsKey(server)) {
-                one.count(earlier, now, threadGroups);
+                one.count(earlier, now, pools.getOrDefault(Observation.backendOf(server), List.of()), threadGroups);
             } else {
                 end(one.figures().interrupted());
             }
@@ -53,9 +60,7 @@ public final class DryRunObserver {
             if (!down) {
                 begin(server, withheld, at);
             } else if (!confirmed && !before.faults().down() && before.inRotation()) {
-                end(new DryRunObservationAccumulator(Finding.OUTAGE, server, "HAProxy was first", at)
-                        .figures()
-                        .as(Finding.OUTAGE, Progress.ENDED));
+                end(Observation.foundByHaproxy(server, at));
             }
         });
     }
@@ -66,31 +71,32 @@ public final class DryRunObserver {
         if (one == null) {
             return false;
         }
-        boolean removed = withheld.removed().containsKey(server);
+        Optional<WithheldChange> change = withheld.forFault(server);
+        boolean goesOn = change.filter(now -> now.action() == one.action()).isPresent();
         if (one.figures().kind() == Finding.SLOW) {
-            if (withheld.lowered().containsKey(server)) {
+            if (goesOn) {
+                one.follow(change.orElseThrow());
                 one.extendTo(at);
             }
-            if (down || removed || at.isAfter(one.figures().until().plus(SPELL_GAP))) {
+            if (down
+                    || (change.isPresent() && !goesOn)
+                    || at.isAfter(one.figures().until().plus(SPELL_GAP))) {
                 end(one.figures().as(Finding.SLOW, Progress.ENDED));
             }
             return false;
         }
         one.extendTo(at);
-        if (down || !removed) {
+        // A removal that changes its reason, as when a failing server dies, is still the same removal.
+        if (down || change.filter(now -> now.action() != WithheldAction.WEIGHTS).isEmpty()) {
             end(one.figures().as(down ? Finding.OUTAGE : Finding.UNCONFIRMED, Progress.ENDED));
         }
         return down;
     }
 
     private void begin(String server, DryRunChanges withheld, Instant at) {
-        boolean removed = withheld.removed().containsKey(server);
-        String why = (removed ? withheld.removed() : withheld.lowered()).get(server);
-        if (why != null && !open.containsKey(server)) {
-            open.put(
-                    server,
-                    new DryRunObservationAccumulator(removed ? Finding.UNCONFIRMED : Finding.SLOW, server, why, at));
-        }
+        withheld.forFault(server)
+                .filter(_ -> !open.containsKey(server))
+                .ifPresent(change -> open.put(server, new DryRunObservationAccumulator(server, change, at)));
     }
 
     private void end(Observation last) {

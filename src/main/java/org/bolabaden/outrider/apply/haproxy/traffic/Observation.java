@@ -1,9 +1,14 @@
 package org.bolabaden.outrider.apply.haproxy.traffic;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange.LoweredWeight;
+import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange.WithheldAction;
+import org.bolabaden.outrider.health.weights.ReducedWeight;
 import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
@@ -16,6 +21,9 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  * @param retries one request can have several
  * @param latencyMs the server's mean response time during a slow spell
  * @param othersLatencyMs the same for the backend's other servers
+ * @param action what Outrider would have done; absent if HAProxy was first
+ * @param weights the lowest weight that Outrider would have set
+ * @param othersRequests those that HAProxy sent to the backend's other servers meanwhile
  */
 @RegisterForReflection
 public record Observation(
@@ -29,8 +37,43 @@ public record Observation(
         long retries,
         Optional<Long> latencyMs,
         Optional<Long> othersLatencyMs,
-        String why)
+        String why,
+        Optional<WithheldAction> action,
+        Optional<LoweredWeight> weights,
+        Optional<Long> othersRequests)
         implements SkipIfInvalidRecord {
+    static final String HAPROXY_WAS_FIRST = "HAProxy was first";
+    static final String LATENCY = "latency ";
+
+    /** Finds the action of an entry that an earlier release has stored without one. */
+    public Observation {
+        if (action.isEmpty() && !why.equals(HAPROXY_WAS_FIRST)) {
+            action = Optional.of(
+                    kind == Finding.SLOW
+                            ? WithheldAction.WEIGHTS
+                            : why.startsWith("ejected") ? WithheldAction.EJECT : WithheldAction.MARK_DOWN);
+        }
+    }
+
+    /** Returns an outage that HAProxy found before Outrider did. */
+    static Observation foundByHaproxy(String server, Instant at) {
+        return new Observation(
+                Finding.OUTAGE,
+                Progress.ENDED,
+                server,
+                at.truncatedTo(ChronoUnit.MILLIS),
+                0,
+                0,
+                0,
+                0,
+                Optional.empty(),
+                Optional.empty(),
+                HAPROXY_WAS_FIRST,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
     /** What Outrider would have done, and whether HAProxy agreed. */
     @RegisterForReflection
     public enum Finding implements LowerCaseEnum {
@@ -65,7 +108,20 @@ public record Observation(
 
     public Observation as(Finding finding, Progress progress) {
         return new Observation(
-                finding, progress, server, began, seconds, requests, failed, retries, latencyMs, othersLatencyMs, why);
+                finding,
+                progress,
+                server,
+                began,
+                seconds,
+                requests,
+                failed,
+                retries,
+                latencyMs,
+                othersLatencyMs,
+                why,
+                action,
+                weights,
+                othersRequests);
     }
 
     public Observation interrupted() {
@@ -75,6 +131,21 @@ public record Observation(
     /** Returns what identifies it while its figures grow. */
     public String key() {
         return server + " " + began;
+    }
+
+    /** Returns the name of the server's backend in HAProxy. */
+    public String backend() {
+        return backendOf(server);
+    }
+
+    static String backendOf(String server) {
+        return server.substring(0, Math.max(0, server.indexOf('/')));
+    }
+
+    /** Returns true if the server would have lost weight for its latency, and not for errors. */
+    @JsonIgnore
+    public boolean isForLatency() {
+        return kind == Finding.SLOW && (why.startsWith(LATENCY) || why.startsWith(ReducedWeight.SLOW));
     }
 
     public Instant until() {

@@ -36,6 +36,7 @@ public final class DrainsJson {
      * @param peers the drain's state on the other nodes, if there are any
      * @param warnings why moving a primary for the drain may have lost writes; only in the response to that request
      * @param closes the maintenance page that visitors get; absent unless a site is drained by its name
+     * @param dryRun present if this node is in a dry run, so that the drain moves no client in its HAProxy
      */
     public record Drain(
             String target,
@@ -49,7 +50,8 @@ public final class DrainsJson {
             Optional<List<String>> serving,
             List<DrainThere> peers,
             Optional<List<String>> warnings,
-            Optional<ClosedSite> closes) {
+            Optional<ClosedSite> closes,
+            Optional<Boolean> dryRun) {
 
         public Drain warning(List<String> all) {
             return new Drain(
@@ -64,7 +66,8 @@ public final class DrainsJson {
                     serving,
                     peers,
                     Optional.of(all).filter(some -> !some.isEmpty()),
-                    closes);
+                    closes,
+                    dryRun);
         }
     }
 
@@ -157,7 +160,8 @@ public final class DrainsJson {
                 Optional.empty(),
                 drain.closure()
                         .map(closure -> new ClosedSite(
-                                closure.site(), closure.message(), closed.flatMap(MaintenancePageBypassAdvice::look))));
+                                closure.site(), closure.message(), closed.flatMap(MaintenancePageBypassAdvice::look))),
+                Optional.of(true).filter(_ -> stages.settings().haproxy().observed()));
     }
 
     private static DrainThere there(DrainId drain, Peer peer, Optional<MaintenancePageBypassAdvice> closed) {

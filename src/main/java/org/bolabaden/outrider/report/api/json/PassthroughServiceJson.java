@@ -75,7 +75,9 @@ final class PassthroughServiceJson {
                 copy.drained() ? Optional.of(true) : Optional.empty(),
                 details.containers(),
                 Optional.empty(),
-                details.failing());
+                details.failing(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     private static ServiceJson.Backend backend(
@@ -109,7 +111,9 @@ final class PassthroughServiceJson {
                 Optional.empty(),
                 details.containers(),
                 Optional.empty(),
-                details.failing());
+                details.failing(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     private static ServerPlan.Admin admin(PassthroughReplicas.Copy copy) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.AllowedActions;
 import org.bolabaden.outrider.config.registry.BackendAction;
+import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.docker.ContainerNameAndImage;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
@@ -82,7 +83,7 @@ public final class ServiceJson {
      * @param up whether it is judged fit to serve, and its proxy has not taken it out
      * @param status {@code unverified}, {@code up}, {@code held}, {@code absent} or {@code down}: the verdict of
      *     Outrider's own checks
-     * @param state {@code ready}, {@code drain} or {@code maint}: what the plan gives it
+     * @param state {@code ready}, {@code drain} or {@code maint}: what the plan gives it; in a dry run, what HAProxy has
      * @param role {@code active} or {@code fallback}
      * @param since since when it has that status
      * @param reason the verdict's rule and evidence, for people
@@ -102,6 +103,8 @@ public final class ServiceJson {
      * @param containers the containers behind it; absent if its node's Docker names none
      * @param responseMs the mean time of its latest responses through this node; absent if no proxy tells it
      * @param failing why requests fail there, whatever its checks say
+     * @param server its name in a followed HAProxy
+     * @param withheld what Outrider would do to it now, were it not in a dry run
      */
     public record Backend(
             String service,
@@ -130,7 +133,9 @@ public final class ServiceJson {
             Optional<LastCheck> lastCheck,
             Optional<List<Container>> containers,
             Optional<Double> responseMs,
-            Optional<String> failing) {}
+            Optional<String> failing,
+            Optional<String> server,
+            Optional<String> withheld) {}
 
     /**
      * A container behind a backend.
@@ -306,7 +311,7 @@ public final class ServiceJson {
                 server.address().map(InetAddress::getHostAddress),
                 verdict.up() && served.out(server).isEmpty(),
                 verdict.status().word(),
-                server.admin().word(),
+                served.state(server).word(),
                 server.role().word(),
                 served.weights(server).now(),
                 backend.weight().value(),
@@ -324,12 +329,14 @@ public final class ServiceJson {
                         evidence.heldDownSince()),
                 Math.round(health.flap().penalty(Instant.now())),
                 Optional.of(server.rule().word()),
-                server.reason(),
+                served.reason(server),
                 plan.muted(backend.id()),
                 health.last().map(last -> check(backend.check().type(), last)),
                 details.containers(),
                 details.responseMicros().map(micros -> micros / 1_000.0),
-                details.failing());
+                details.failing(),
+                backend.followed().map(ExistingHaproxyServerRef::name),
+                served.withheld(server));
     }
 
     private static LastCheck check(String type, ProbeResult last) {
@@ -366,11 +373,11 @@ public final class ServiceJson {
                 server.backend().id().service().value(),
                 server.backend().id().endpoint().toString(),
                 server.backend().node().value(),
-                server.admin().word(),
+                served.state(server).word(),
                 served.weights(server).now(),
                 server.role().word(),
                 served.serving(server),
-                server.reason(),
+                served.reason(server),
                 served.out(server));
     }
 }

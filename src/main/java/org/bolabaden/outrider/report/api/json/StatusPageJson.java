@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
 import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
@@ -102,6 +103,8 @@ public final class StatusPageJson {
      * @param planned present while it is drained or in a maintenance window
      * @param responseMicros the mean time of its latest responses through this node; absent if no proxy tells it
      * @param failing why requests fail there, whatever its checks say
+     * @param server its name in a followed HAProxy
+     * @param withheld what Outrider would do to it now, were it not in a dry run
      */
     record Cell(
             String backend,
@@ -119,7 +122,9 @@ public final class StatusPageJson {
             Optional<Boolean> planned,
             Optional<List<ServiceJson.Container>> containers,
             Optional<Integer> responseMicros,
-            Optional<String> failing) {}
+            Optional<String> failing,
+            Optional<String> server,
+            Optional<String> withheld) {}
 
     /**
      * Returns the data for the status page.
@@ -256,7 +261,7 @@ public final class StatusPageJson {
                     verdict.map(BackendVerdict::status)
                             .orElse(BackendVerdict.Status.UNVERIFIED)
                             .word(),
-                    server.admin().word(),
+                    served.state(server).word(),
                     served.serving(server),
                     served.out(server).map(BackendsReceivingTraffic.Out::reason),
                     server.role() == ServerPlan.Role.FALLBACK,
@@ -270,7 +275,9 @@ public final class StatusPageJson {
                     planned.reason(server.backend()).map(any -> true),
                     copy.containers(),
                     copy.responseMicros(),
-                    copy.failing());
+                    copy.failing(),
+                    server.backend().followed().map(ExistingHaproxyServerRef::name),
+                    served.withheld(server));
         }
     }
 }

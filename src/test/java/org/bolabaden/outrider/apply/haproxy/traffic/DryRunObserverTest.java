@@ -6,17 +6,41 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.sync.DryRunChanges;
+import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange;
+import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange.LoweredWeight;
+import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange.WithheldAction;
 import org.junit.jupiter.api.Test;
 
 class DryRunObserverTest {
     private static final DryRunChanges NOTHING = DryRunChanges.NONE;
-    private static final DryRunChanges REMOVED = new DryRunChanges(Map.of("web/one", "refused"), Map.of());
-    private static final DryRunChanges LOWERED = new DryRunChanges(Map.of(), Map.of("web/one", "slow"));
+    private static final DryRunChanges REMOVED = removal(WithheldAction.MARK_DOWN);
+    private static final DryRunChanges LOWERED = lowering("slow: 90 ms, the others 5 ms", 50);
 
     private final DryRunObserver observer = new DryRunObserver();
     private Map<String, ServerCounters> last = Map.of();
+
+    private static DryRunChanges removal(WithheldAction action) {
+        return new DryRunChanges(Map.of("web/one", new WithheldChange(action, "refused", Optional.empty())));
+    }
+
+    private static DryRunChanges lowering(String why, int weight) {
+        return new DryRunChanges(Map.of(
+                "web/one",
+                new WithheldChange(WithheldAction.WEIGHTS, why, Optional.of(new LoweredWeight(weight, 100)))));
+    }
+
+    /** Reads two HTTP servers that have each had so many responses, the first of them slowly. */
+    private void readPool(int second, DryRunChanges withheld, int responses) throws IOException {
+        Map<String, ServerCounters> now = ServerCounters.parse(List.of(
+                "# pxname,svname,scur,bin,bout,eresp,status,econ,wretr,mode,stot,req_tot,hrsp_2xx,rtime,",
+                "web,one,0,0,0,0,UP,0,0,http,%1$d,%1$d,%1$d,90,".formatted(responses),
+                "web,two,0,0,0,0,UP,0,0,http,%1$d,%1$d,%1$d,5,".formatted(responses)));
+        observer.read(withheld, last, now, 1, Instant.ofEpochSecond(second));
+        last = now;
+    }
 
     private void read(int second, DryRunChanges withheld, String status, int attempts, int failed, int repeated)
             throws IOException {
@@ -75,6 +99,35 @@ class DryRunObserverTest {
         read(20, NOTHING, "UP", 200, 0, 0);
 
         assertThat(observed()).containsExactly("slow ended: 6.0 s, 60 requests, 0 failed, 0 retries");
+    }
+
+    @Test
+    void aSlowSpellHasItsLowestWeightAndItsMeanLatency() throws IOException {
+        readPool(0, LOWERED, 100);
+        readPool(1, lowering("slow: 80 ms, the others 5 ms", 7), 200);
+        readPool(2, LOWERED, 300);
+
+        assertThat(observer.unstored()).singleElement().satisfies(spell -> {
+            assertThat(spell.why()).isEqualTo("latency 90 ms, the others 5 ms");
+            assertThat(spell.weights()).contains(new LoweredWeight(7, 100));
+            assertThat(spell.othersRequests()).contains(200L);
+        });
+    }
+
+    @Test
+    void aTrialForErrorsHasTheErrorsAsItsReason() throws IOException {
+        DryRunChanges trial = lowering("errors: 5 of 9 requests failed", 9);
+        readPool(0, trial, 100);
+        readPool(1, trial, 200);
+
+        assertThat(observer.unstored()).extracting(Observation::why).containsExactly("errors: 5 of 9 requests failed");
+    }
+
+    @Test
+    void anOperatorsDrainIsNoObservation() throws IOException {
+        read(0, removal(WithheldAction.DRAIN), "UP", 0, 0, 0);
+
+        assertThat(observed()).isEmpty();
     }
 
     @Test

@@ -1,0 +1,104 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.util.Optional;
+import org.bolabaden.outrider.health.weights.ReducedWeight;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServerStateRule;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
+
+/**
+ * What Outrider would do to one server now, were it not in a dry run. Pure.
+ *
+ * @param weights present if the action is {@link WithheldAction#WEIGHTS}
+ */
+public record WithheldChange(WithheldAction action, String why, Optional<LoweredWeight> weights) {
+    private static final String ERRORS = "errors: ";
+
+    /** The kinds of changes that a dry run withholds. */
+    @RegisterForReflection
+    public enum WithheldAction implements LowerCaseEnum {
+        MARK_DOWN,
+        WEIGHTS,
+        EJECT,
+        /** Keep clients from a server that is not the confirmed primary. */
+        NOT_PRIMARY,
+        DRAIN;
+
+        @JsonValue
+        @Override
+        public String word() {
+            return LowerCaseEnum.super.word();
+        }
+    }
+
+    /**
+     * The weights that Outrider would set in a backend.
+     *
+     * @param own the weight of the server that loses clients
+     * @param others the highest weight of the other servers
+     */
+    @RegisterForReflection
+    public record LoweredWeight(int own, int others) {
+        public boolean isBelow(LoweredWeight other) {
+            return own * other.others < other.own * others;
+        }
+
+        public String text() {
+            return own + " (others: " + others + ")";
+        }
+    }
+
+    /** Returns the change for a server that HAProxy uses, and that the plan takes out or drains. */
+    static WithheldChange removal(ServerPlan server) {
+        WithheldAction action =
+                switch (server.rule()) {
+                    case EJECTED -> WithheldAction.EJECT;
+                    case PRIMARY -> WithheldAction.NOT_PRIMARY;
+                    default ->
+                        server.admin() == ServerPlan.Admin.DRAIN ? WithheldAction.DRAIN : WithheldAction.MARK_DOWN;
+                };
+        return new WithheldChange(action, evidence(server), Optional.empty());
+    }
+
+    /** Returns the reason for a server's plan, without the words that tell the plan as a fact. */
+    static String evidence(ServerPlan server) {
+        String reason = server.reason();
+        if (server.rule() == ServerStateRule.EJECTED) {
+            return ERRORS + reason.substring(reason.indexOf(':') + 1).strip();
+        }
+        if (server.rule() == ServerStateRule.DRAIN) {
+            return "an operator has asked for a drain";
+        }
+        if (server.rule() == ServerStateRule.PANIC || server.rule() == ServerStateRule.LAST_RESORT) {
+            return "Outrider's plan, which is not applied: " + reason;
+        }
+        return server.share()
+                .map(share ->
+                        share.isReturning() ? "healthy again" : (share.isForErrors() ? ERRORS : "") + share.evidence())
+                .orElse(reason);
+    }
+
+    /** Returns true if the server would lose weight for its latency, and not for errors or a slow start. */
+    public boolean isForLatency() {
+        return action == WithheldAction.WEIGHTS && why.startsWith(ReducedWeight.SLOW);
+    }
+
+    /** Returns true if the server would lose weight because its requests fail. */
+    public boolean isForErrors() {
+        return action == WithheldAction.WEIGHTS && why.startsWith(ERRORS);
+    }
+
+    /** Returns the change for a server's line in the status. */
+    String sentence() {
+        return "Outrider would "
+                + switch (action) {
+                    case MARK_DOWN -> "mark it down";
+                    case WEIGHTS -> "set its weight to " + weights.orElseThrow().text();
+                    case EJECT -> "eject it";
+                    case NOT_PRIMARY -> "keep clients from it";
+                    case DRAIN -> "drain it";
+                };
+    }
+}
