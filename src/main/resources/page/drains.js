@@ -35,7 +35,7 @@ export function progress(drain) {
 function about(drain) {
   // A drained backend keeps serving if no other backend can.
   const on = drain.serving?.length > 0 ? `, ! still gets sessions: ${labelled(drain.serving.join(", "))}` : "";
-  return `${drain.dry_run ? "in this dry run only, " : ""}since ${clock(drain.since)}${progress(drain)}${on}${drain.reason ? `: ${drain.reason}` : ""}`;
+  return `${drain.dry_run ? "not applied in this dry run, " : ""}since ${clock(drain.since)}${progress(drain)}${on}${drain.reason ? `: ${drain.reason}` : ""}`;
 }
 
 function ending(drain, said, done) {

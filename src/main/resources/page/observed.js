@@ -16,6 +16,7 @@ export async function refresh() {
   const rest = backends.slice(changed.length);
   const fold = section.querySelector("#unchanged");
   fold.previousElementSibling.replaceChildren(...changed.map(backend));
+  if (!fold.firstChild) fold.open = rest.length <= LISTED;
   fold.hidden = rest.length === 0;
   fold.replaceChildren(el("summary", {}, `Backends in which Outrider would have changed nothing: ${rest.length}`), el("ul", { class: "plain" }, rest.map(backend)));
   section.querySelector(".side").replaceChildren(group(outages), group(slow), group(unconfirmed, "warn"));
