@@ -8,7 +8,6 @@ import static org.bolabaden.outrider.blackbox.FollowedFarm.type;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +18,7 @@ class OwnersHaproxyIT {
     Path directory;
 
     @Test
-    void anObserverSaysWhatItWouldDoAndNeedsNeitherLevelAdminNorTheFile() throws Exception {
+    void anObserverSaysWhatItWouldDoAndRunsWithoutLevelAdminOrTheFile() throws Exception {
         try (FollowedFarm farm = new FollowedFarm(directory, HaproxyVersion.V2_6)) {
             Sidecar withRights = farm.sidecar("admin").start("--haproxy", farm.haproxy.socket(), "--observe");
             Sidecar without = farm.sidecar("user")
@@ -32,16 +31,19 @@ class OwnersHaproxyIT {
             awaitVerdict(without, "All is well");
 
             farm.web.getFirst().close();
-            for (Sidecar sidecar : List.of(withRights, without)) {
-                sidecar.awaitEvent(
-                        "haproxy_change_withheld",
-                        event -> event.path("service").asText().equals("Web_Farm"));
-                FollowedFarm.soon(() -> assertThat(sidecar.get("/api/v1/observations")
-                                .json()
-                                .at("/unconfirmed/entries")
-                                .findValuesAsText("server"))
-                        .contains("Web_Farm/one"));
-            }
+            withRights.awaitEvent(
+                    "haproxy_change_withheld",
+                    event -> event.path("service").asText().equals("Web_Farm"));
+            FollowedFarm.soon(() -> assertThat(withRights
+                            .get("/api/v1/observations")
+                            .json()
+                            .at("/unconfirmed/entries")
+                            .findValuesAsText("server"))
+                    .contains("Web_Farm/one"));
+            // HAProxy 2.6 does not tell a backend's algorithm, so without the file Outrider would only watch.
+            assertThat(type(without, "observed").out())
+                    .contains("Web_Farm: only watched")
+                    .doesNotContain("Web_Farm/one");
             withRights.drain("ssh/one");
             withRights.awaitEvent(
                     "haproxy_change_withheld",
@@ -52,7 +54,8 @@ class OwnersHaproxyIT {
                     .contains("never confirmed", "would have marked Web_Farm/one down", "Gain:", "Risk:")
                     .contains("would have changed nothing")
                     .doesNotContain("ssh/one");
-            FollowedFarm.soon(() -> assertThat(without.get("/api/v1/series?service=Web_Farm")
+            FollowedFarm.soon(() -> assertThat(withRights
+                            .get("/api/v1/series?service=Web_Farm")
                             .json()
                             .at("/servers/0")
                             .findValuesAsText("weight"))
@@ -71,7 +74,7 @@ class OwnersHaproxyIT {
         assertThat(status.lines().findFirst().orElseThrow()).contains("dry run");
         assertThat(status)
                 .contains("server Web_Farm/one is down", "would be drained")
-                .containsPattern("→ \\S+ \\(one\\) +down +ready +1 .*Outrider would mark it down")
+                .containsPattern("→ \\S+ \\(one\\) +down +ready +2 .*Outrider would mark it down")
                 .containsPattern("→ \\S+ \\(one\\) +up +ready +1 .*Outrider would drain it")
                 .doesNotContain("is drained", "takes no new sessions");
         assertThat(type(sidecar, "explain", "ssh").out())

@@ -12,6 +12,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange.LoweredWeight;
 import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange.WithheldAction;
+import org.bolabaden.outrider.plan.PlanEvidence;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 
@@ -77,7 +78,7 @@ public record DryRunChanges(Map<String, WithheldChange> byServer) {
                 .orElse(0);
         return new WithheldChange(
                 WithheldAction.WEIGHTS,
-                WithheldChange.evidence(server),
+                PlanEvidence.of(server),
                 Optional.of(new LoweredWeight(weightOf.applyAsInt(ref), others)));
     }
 

@@ -13,6 +13,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.PlanEvidence;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -69,7 +70,7 @@ public final class DryRunCommandReporter {
         String why = backend.map(id -> plan.services().get(id.service())).stream()
                 .flatMap(service -> service.servers().stream())
                 .filter(server -> backend.equals(Optional.of(server.backend().id())))
-                .map(server -> " (" + WithheldChange.evidence(server) + ")")
+                .map(server -> " (" + PlanEvidence.of(server) + ")")
                 .findFirst()
                 .orElse("");
         String line = "Outrider would have " + words(command) + why;

@@ -8,6 +8,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
+import org.bolabaden.outrider.plan.PlanEvidence;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 
@@ -37,7 +38,7 @@ public record DryRunServerStates(
                 state.map(ServerState::admin).orElse(ServerPlan.Admin.READY),
                 state.map(now -> new Weights(now.weight(), now.initialWeight()))
                         .orElseGet(() -> new Weights(written, written)),
-                WithheldChange.evidence(server),
+                PlanEvidence.of(server),
                 ref.map(known -> changes.byServer().get(known.toString())).map(WithheldChange::sentence));
     }
 }

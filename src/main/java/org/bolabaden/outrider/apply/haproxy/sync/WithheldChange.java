@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.Optional;
 import org.bolabaden.outrider.health.weights.ReducedWeight;
+import org.bolabaden.outrider.plan.PlanEvidence;
 import org.bolabaden.outrider.plan.ServerPlan;
-import org.bolabaden.outrider.plan.ServerStateRule;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
@@ -14,8 +14,6 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  * @param weights present if the action is {@link WithheldAction#WEIGHTS}
  */
 public record WithheldChange(WithheldAction action, String why, Optional<LoweredWeight> weights) {
-    private static final String ERRORS = "errors: ";
-
     /** The kinds of changes that a dry run withholds. */
     @RegisterForReflection
     public enum WithheldAction implements LowerCaseEnum {
@@ -52,32 +50,17 @@ public record WithheldChange(WithheldAction action, String why, Optional<Lowered
 
     /** Returns the change for a server that HAProxy uses, and that the plan takes out or drains. */
     static WithheldChange removal(ServerPlan server) {
-        WithheldAction action =
-                switch (server.rule()) {
-                    case EJECTED -> WithheldAction.EJECT;
-                    case PRIMARY -> WithheldAction.NOT_PRIMARY;
-                    default ->
-                        server.admin() == ServerPlan.Admin.DRAIN ? WithheldAction.DRAIN : WithheldAction.MARK_DOWN;
-                };
-        return new WithheldChange(action, evidence(server), Optional.empty());
+        return new WithheldChange(removalAction(server), PlanEvidence.of(server), Optional.empty());
     }
 
-    /** Returns the reason for a server's plan, without the words that tell the plan as a fact. */
-    static String evidence(ServerPlan server) {
-        String reason = server.reason();
-        if (server.rule() == ServerStateRule.EJECTED) {
-            return ERRORS + reason.substring(reason.indexOf(':') + 1).strip();
+    private static WithheldAction removalAction(ServerPlan server) {
+        if (server.admin() == ServerPlan.Admin.DRAIN) {
+            return WithheldAction.DRAIN;
         }
-        if (server.rule() == ServerStateRule.DRAIN) {
-            return "an operator has asked for a drain";
+        if (server.isEjected()) {
+            return WithheldAction.EJECT;
         }
-        if (server.rule() == ServerStateRule.PANIC || server.rule() == ServerStateRule.LAST_RESORT) {
-            return "Outrider's plan, which is not applied: " + reason;
-        }
-        return server.share()
-                .map(share ->
-                        share.isReturning() ? "healthy again" : (share.isForErrors() ? ERRORS : "") + share.evidence())
-                .orElse(reason);
+        return PlanEvidence.isAboutPrimary(server) ? WithheldAction.NOT_PRIMARY : WithheldAction.MARK_DOWN;
     }
 
     /** Returns true if the server would lose weight for its latency, and not for errors or a slow start. */
@@ -87,7 +70,7 @@ public record WithheldChange(WithheldAction action, String why, Optional<Lowered
 
     /** Returns true if the server would lose weight because its requests fail. */
     public boolean isForErrors() {
-        return action == WithheldAction.WEIGHTS && why.startsWith(ERRORS);
+        return action == WithheldAction.WEIGHTS && why.startsWith(PlanEvidence.ERRORS);
     }
 
     /** Returns the change for a server's line in the status. */
