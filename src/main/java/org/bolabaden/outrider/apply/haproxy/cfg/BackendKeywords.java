@@ -28,7 +28,7 @@ public final class BackendKeywords {
 
     private static final Map<String, Effect> OF_BACKEND = table(Map.of(
             Effect.AFFINITY,
-            "cookie persist stick use-server",
+            "cookie persist stick use-server option/prefer-last-server",
             Effect.OTHER_PATH,
             "source",
             Effect.OTHER_DESTINATION,
@@ -55,7 +55,7 @@ public final class BackendKeywords {
             option/http-server-close option/http-use-htx option/http-use-proxy-header option/httpchk option/httpclose option/httplog
             option/httpslog option/idle-close-on-response option/independent-streams option/ldap-check option/log-health-checks
             option/log-separate-errors option/logasap option/mysql-check option/nolinger option/originalto option/persist
-            option/pgsql-check option/prefer-last-server option/redis-check option/redispatch option/smtpchk option/socket-stats
+            option/pgsql-check option/redis-check option/redispatch option/smtpchk option/socket-stats
             option/splice-auto option/splice-request option/splice-response option/spop-check option/srvtcpka option/ssl-hello-chk
             option/tcp-check option/tcp-smart-accept option/tcp-smart-connect option/tcpka option/tcplog option/use-small-buffers
 

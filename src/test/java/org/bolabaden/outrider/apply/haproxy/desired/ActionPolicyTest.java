@@ -60,6 +60,7 @@ class ActionPolicyTest {
             new Case("header", "balance hdr(host)" + TWO, NONE, "'balance hdr'", true),
             new Case("first", "balance first" + TWO, NONE, "'balance first'", true),
             new Case("chosen", "use-server one if { path /a }" + TWO, NONE, "'use-server'", false),
+            new Case("loyal", "option prefer-last-server" + TWO, NONE, "'option prefer-last-server'", false),
             new Case("static", "balance static-rr" + TWO, List.of(MARK_DOWN), "'balance static-rr'", true),
             new Case("tcp", "mode tcp" + TWO, List.of(MARK_DOWN), "'mode tcp'", true),
             new Case("database", "mode tcp" + TWO + BACKUP, NONE, "'backup' spare", true),
