@@ -26,7 +26,7 @@ class DamageIT {
     })
     void aNameWhoseClientsFailIsNotWellAndThePhoneIsTold(Way way, String changes, @TempDir Path directory)
             throws IOException {
-        try (Rig rig = way.start(directory)) {
+        try (Rig rig = way.start(directory, false)) {
             List<Damage> all = rig.damages.matching(changes);
 
             List<Round> rounds = all.stream()

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.damage;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -10,11 +11,13 @@ import java.util.stream.Stream;
 /**
  * The rules, applied to what was seen between a change and now.
  *
+ * @param damage the change, from which the {@link Limit}s follow
  * @param unasked the clients whose host or port the change has taken out of the set-up; they are not among {@code clients}
  * @param mayBeBlind true if the set-up gives Outrider no socket or API, so that "not verified" excuses a silent phone
  */
 record Judgement(
         Bounds bounds,
+        String damage,
         long began,
         long now,
         List<Timeline> clients,
@@ -52,7 +55,8 @@ record Judgement(
     }
 
     boolean isDecided() {
-        return isPast(bounds.verdict().plus(BEYOND))
+        return clients.stream().allMatch(client -> isPast(verdictBound(client).plus(BEYOND)))
+                && isPast(bounds.verdict().plus(BEYOND))
                 && (alarm.isPresent() || visiblyFailing().isEmpty() || isPast(bounds.message()));
     }
 
@@ -72,8 +76,9 @@ record Judgement(
             last(
                             Rule.CALLED_WELL,
                             client,
-                            client.amidFailures(began + bounds.verdict().toNanos()),
+                            client.amidFailures(began + verdictBound(client).toNanos()),
                             Said::callsWell)
+                    .filter(_ -> !Limit.UNLISTED_SERVER.holds(damage, client))
                     .ifPresent(found::add);
             last(Rule.CALLED_DOWN, client, client.amidSuccesses(bounds.verdict()), Said::callsDown)
                     .ifPresent(found::add);
@@ -87,6 +92,12 @@ record Judgement(
                             found.add(new Violation(Rule.PHONE_SILENT, client + "; it says " + client.lastVerdict())));
         }
         return found;
+    }
+
+    private Duration verdictBound(Timeline client) {
+        return Limit.FROZEN_CONTAINER.holds(damage, client)
+                ? Collections.max(List.of(bounds.verdict(), Limit.FROZEN_CONTAINER_SHOWN))
+                : bounds.verdict();
     }
 
     private Optional<Violation> last(
@@ -103,8 +114,16 @@ record Judgement(
                 .filter(client -> client.failsAt(now))
                 .filter(client -> client.verdicts().stream()
                         .anyMatch(verdict -> !verdict.value().isNothing()))
-                .filter(client -> !(mayBeBlind && client.lastVerdict().callsUnverified(client.service())))
+                .filter(client ->
+                        !(mayBeUnverified(client) && client.lastVerdict().callsUnverified(client.service())))
+                .filter(client -> !Limit.UNLISTED_SERVER.holds(damage, client))
+                .filter(client -> !(Limit.SERVICE_WITHOUT_BACKEND.holds(damage, client)
+                        && client.lastVerdict().callsUnmanaged(client.service())))
                 .findFirst();
+    }
+
+    private boolean mayBeUnverified(Timeline client) {
+        return mayBeBlind || Limit.TCP_SERVICE_IN_MODE_HTTP.holds(damage, client);
     }
 
     long secondsUntil(Sample<?> sample) {

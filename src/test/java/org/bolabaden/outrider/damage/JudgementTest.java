@@ -41,14 +41,75 @@ class JudgementTest {
                 .containsExactly(Judgement.Rule.CALLED_DOWN);
     }
 
+    @Test
+    void onlyOtherNodesMayCallAFrozenContainerWellForTwentyFiveSeconds() {
+        String site = "shop.example.org";
+
+        assertThat(broken("PROGRAM_FROZEN birch:shop", site, ALWAYS, wellUntil(25), 20))
+                .isEmpty();
+        assertThat(broken("PROGRAM_FROZEN birch:shop", site, ALWAYS, wellUntil(26), 20))
+                .containsExactly(Judgement.Rule.CALLED_WELL);
+        for (String other :
+                List.of("PROGRAM_FROZEN alder:shop", "PROGRAM_FROZEN birch:traefik", "PROGRAM_STOPPED birch:shop")) {
+            assertThat(broken(other, site, ALWAYS, wellUntil(16), 20))
+                    .as(other)
+                    .containsExactly(Judgement.Rule.CALLED_WELL);
+        }
+    }
+
+    @Test
+    void anUnlistedServerExcusesOnlyItsOwnSiteAndOnlyWhileThatStillServes() {
+        String damage = dropped("listen cache");
+        IntPredicate half = second -> second % 2 == 0;
+
+        assertThat(broken(damage, "wiki.example.org", half, _ -> "well", 46)).isEmpty();
+        assertThat(broken(damage, "wiki.example.org", ALWAYS, _ -> "well", 20))
+                .containsExactly(Judgement.Rule.CALLED_WELL);
+        assertThat(broken(damage, "cache", half, _ -> "well", 20)).containsExactly(Judgement.Rule.CALLED_WELL);
+    }
+
+    @Test
+    void aTcpServiceInModeHttpMayBeUnverifiedButNotWell() {
+        String damage = dropped("frontend sites");
+
+        assertThat(broken(damage, "redis-main", ALWAYS, _ -> "unknown", 46)).isEmpty();
+        assertThat(broken(damage, "redis-main", ALWAYS, _ -> "well", 20)).containsExactly(Judgement.Rule.CALLED_WELL);
+        assertThat(broken(damage, "cache", ALWAYS, _ -> "unknown", 46)).containsExactly(Judgement.Rule.PHONE_SILENT);
+    }
+
+    @Test
+    void aServiceThatHasLostItsBackendNeedsNoAlertIfTheStatusSaysSo() {
+        assertThat(broken(dropped("listen cache"), "cache", ALWAYS, _ -> "trouble", 46))
+                .isEmpty();
+        assertThat(broken(dropped("listen cache"), "queue", ALWAYS, _ -> "trouble", 46))
+                .containsExactly(Judgement.Rule.PHONE_SILENT);
+    }
+
+    private static IntFunction<String> wellUntil(int end) {
+        return second -> second < end ? "well" : "down";
+    }
+
+    private static String dropped(String line) {
+        return "LINE_DROPPED sidecar:etc/haproxy.cfg " + new Typo(Damage.Kind.LINE_DROPPED, 40, line, "");
+    }
+
     private static List<Judgement.Rule> broken(IntPredicate fails, IntFunction<String> verdict, int alarm) {
+        return broken("PROGRAM_STOPPED alder:web", "web", fails, verdict, alarm);
+    }
+
+    /** Judges a client at the node alder. */
+    private static List<Judgement.Rule> broken(
+            String damage, String service, IntPredicate fails, IntFunction<String> verdict, int alarm) {
         Timeline client = new Timeline(
                 "alder",
-                "web",
+                service,
                 eachSecond(second -> fails.test(second) ? "502" : Client.SERVED),
-                eachSecond(second -> new Said(YamlFile.parse("{}"), Map.of("web", verdict.apply(second)))));
+                eachSecond(second -> new Said(
+                        YamlFile.parse("{causes: [{kind: unverified, title: cache is not managed in HAProxy}]}"),
+                        Map.of(service, verdict.apply(second)))));
         return new Judgement(
                         Judgement.Bounds.PROMISED,
+                        damage,
                         0,
                         nanos(50),
                         List.of(client),

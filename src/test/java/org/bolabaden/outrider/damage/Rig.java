@@ -38,15 +38,19 @@ final class Rig implements AutoCloseable {
     private final Map<FleetNode, Sampler<Said>> verdicts = new HashMap<>();
     private final List<NamespaceSockets> sockets = new ArrayList<>();
 
-    Rig(Path directory, List<String> nodes) throws IOException {
+    private final boolean finders;
+
+    /** @param finders false to switch off Outrider's finders of causes, so that its evidence alone must show a failure */
+    Rig(Path directory, List<String> nodes, boolean finders) throws IOException {
+        this.finders = finders;
         fleet = new Fleet(Files.createDirectories(directory), nodes);
         fleet.nodes().forEach(phone::listenAt);
     }
 
-    /** The build under test. Its finders of causes are off, unless {@code -Doutrider.finders=on} is given. */
-    static List<String> outrider() {
+    /** The build under test. */
+    List<String> outrider() {
         List<String> command = new ArrayList<>(Artefact.command());
-        command.add(1, "-Doutrider.finders=" + System.getProperty("outrider.finders", "off"));
+        command.add(1, "-Doutrider.finders=" + (finders ? "on" : "off"));
         return command;
     }
 

@@ -36,7 +36,14 @@ record Round(
             (gone ? unasked : clients).add(seen);
         });
         return new Judgement(
-                bounds, began, System.nanoTime(), clients, unasked, rig.phone.firstAlarmSince(began), way == Way.SEED);
+                bounds,
+                damage.toString(),
+                began,
+                System.nanoTime(),
+                clients,
+                unasked,
+                rig.phone.firstAlarmSince(began),
+                way == Way.SEED);
     }
 
     boolean breaks(Judgement.Rule rule) {

@@ -40,6 +40,10 @@ record Said(JsonNode overview, Map<String, String> conditions) {
                 && overview.path("causes").findValuesAsText("kind").contains("unverified");
     }
 
+    boolean callsUnmanaged(String name) {
+        return overview.path("causes").findValuesAsText("title").contains(name + " is not managed in HAProxy");
+    }
+
     boolean lists(String name) {
         return !of(name).isEmpty();
     }
