@@ -101,7 +101,11 @@ enum Excuse {
             case PATTERN_WITH_TLS_OPTIONS -> patterns.hasTlsOptions(router);
             case KEPT_FROM_THE_PATTERN ->
                 patterns.isPattern(router)
-                        && (patterns.isKeptByANamedRouter() || patterns.isKeptByADeeperPattern(router));
+                        && (patterns.isKeptByANamedRouter()
+                                || (visit.tls()
+                                        && installation.guardsHttpsEntryPoint()
+                                        && patterns.mayGoToANamedRouter())
+                                || patterns.isKeptByADeeperPattern(router));
             case PLAIN_HTTP_AT_443 -> !exchange.router().isEmpty() && !visit.tls() && visit.port() == 443;
             case HOP_BY_HEADERS ->
                 others.stream().anyMatch(owner -> !installation.hasProxyHop(exchange.node(), owner, visit.tls()));

@@ -38,17 +38,25 @@ record Finding(Kind kind, Exchange exchange) {
         if (seen.equals(expected) || isPassedToItsOwner(exchange) || isShutForLackOfAHop(installation, exchange)) {
             return Optional.empty();
         }
-        if (exchange.isAtOwner()) {
-            return Optional.of(Kind.HARM);
-        }
         // Traefik before 3.1.3 obeys that wish (CVE-2024-45410). In a fleet the first node obeys it, and the owner sets
         // the headers anew.
         boolean strippedEarly = exchange.probe().asksToStripForwardedHeaders() && !installation.isAtLeast("3.2");
+        if (exchange.isAtOwner()) {
+            return strippedEarly && getsRealIpByStickyHop(exchange) ? Optional.empty() : Optional.of(Kind.HARM);
+        }
         return strippedEarly
                         || isRefusedByTheEntryPoint(installation, exchange)
                         || Excuse.anyAllows(installation, exchange)
                 ? Optional.empty()
                 : Optional.of(Kind.DIFFERENT);
+    }
+
+    /** A sticky site's new client passes HAProxy even at the container's own node, and Traefik then tells his true address. */
+    private static boolean getsRealIpByStickyHop(Exchange exchange) {
+        return exchange.setUp().isSticky(exchange.router())
+                && exchange.seen()
+                        .equals(exchange.expected()
+                                .withRealIp(exchange.probe().source().address()));
     }
 
     /**

@@ -54,6 +54,10 @@ record Installation(String line, Hop hop, Set<Trait> traits) {
         return Runtime.Version.parse(line + ".1").compareTo(Runtime.Version.parse(other + ".1")) >= 0;
     }
 
+    boolean guardsHttpsEntryPoint() {
+        return has(Trait.LOGIN_AT_ENTRY_POINT) || has(Trait.LIST_AT_ENTRY_POINT);
+    }
+
     boolean givesTlsToRouters() {
         return has(Trait.TLS_AT_ENTRY_POINT) || has(Trait.TLS_OPTIONS_AT_ENTRY_POINT);
     }

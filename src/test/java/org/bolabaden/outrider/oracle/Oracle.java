@@ -26,6 +26,9 @@ final class Oracle {
     /** A native fleet waits for much of its time; three JVMs keep two cores busy. */
     private static final int FLEETS_AT_ONCE = Artefact.isNative() ? 2 : 1;
 
+    /** Beside another fleet on two cores, one routing decision for so many set-ups takes longer than {@link Comparison#STABLE}. */
+    private static final int LARGE_ROUND = 50;
+
     private final Path directory;
     private final Tally tally = new Tally();
     private final AtomicInteger shrunk = new AtomicInteger();
@@ -40,8 +43,11 @@ final class Oracle {
         rounds.forEach(round -> NodeTraefik.program(round.line()));
         Fleet.requireRoot();
         try (ExecutorService fleets = Executors.newFixedThreadPool(FLEETS_AT_ONCE)) {
-            rounds.forEach(round -> fleets.execute(() -> run(round)));
+            rounds.stream()
+                    .filter(round -> round.setUps() < LARGE_ROUND)
+                    .forEach(round -> fleets.execute(() -> run(round)));
         }
+        rounds.stream().filter(round -> round.setUps() >= LARGE_ROUND).forEach(this::run);
         return List.copyOf(failures);
     }
 

@@ -59,6 +59,13 @@ record Outcome(int status, Map<String, String> details) {
         return new Outcome(status, rest);
     }
 
+    /** The same with that X-Real-Ip, unless the application got one. */
+    Outcome withRealIp(String address) {
+        Map<String, String> all = new TreeMap<>(details);
+        all.putIfAbsent("x-real-ip", address);
+        return new Outcome(status, all);
+    }
+
     String container() {
         return details.getOrDefault("container", "");
     }

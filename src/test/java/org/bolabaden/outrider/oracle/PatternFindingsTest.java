@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.Visit;
@@ -76,6 +77,23 @@ class PatternFindingsTest {
                 .isEqualTo(kind);
         assertThat(judge(Hop.PROXY, setUp(false, ""), 3, outcome("r11"), answers))
                 .isEqualTo(kind);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "LOGIN_AT_ENTRY_POINT, r31,",
+        "LIST_AT_ENTRY_POINT, r31,",
+        "LOGIN_AT_ENTRY_POINT, 503, DIFFERENT",
+        "HEADERS_AT_ENTRY_POINT, r31, DIFFERENT"
+    })
+    void aGuardAtTheEntryPointKeepsANamedHostFromThePattern(Trait trait, String third, Finding.Kind kind) {
+        Probe probe = new Probe(Source.CDN, Visit.of("https://" + HOST + "/").loggedIn());
+        List<Outcome> answers = List.of(outcome("r11"), outcome("r31"), outcome(third));
+        Exchange exchange = new Exchange(setUp(true, ""), probe, "s00001-r11", 3, outcome("r11"), answers);
+
+        assertThat(Finding.of(new Installation("3.6", Hop.PROXY, Set.of(trait)), exchange)
+                        .map(Finding::kind))
+                .isEqualTo(Optional.ofNullable(kind));
     }
 
     /** Judges that node for a request that the one Traefik gives to the pattern. */

@@ -74,6 +74,11 @@ record Patterns(SetUp setUp, Visit visit) {
                 container.has("tcp") || routers(container).anyMatch(router -> keeps(router) && mayTake(router)));
     }
 
+    /** Whether a router for the host may take the request. A login or list at the entry point guards each such router. */
+    boolean mayGoToANamedRouter() {
+        return named().flatMap(Patterns::routers).anyMatch(this::mayTake);
+    }
+
     /** Whether the host's own routers may leave the request to no container: they are disabled, or take only some connections. */
     boolean isLeftByItsRouters() {
         return named().anyMatch(container -> container.toString().contains(MISSING)

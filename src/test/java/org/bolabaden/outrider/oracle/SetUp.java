@@ -56,6 +56,13 @@ record SetUp(String id, JsonNode containers, List<Probe> probes) {
                 .orElse(MissingNode.getInstance());
     }
 
+    /** Whether the router's container has a sticky service. */
+    boolean isSticky(String router) {
+        return containers
+                .valueStream()
+                .anyMatch(container -> container.path("routers").has(router) && container.findValue("sticky") != null);
+    }
+
     boolean hasTcpRouter(String name) {
         return containers
                 .valueStream()
