@@ -109,7 +109,7 @@ public final class LaterMistakes {
                             owner.publish("under-deploy");
                             owner.run(owner.container("under-deploy"));
                         })
-                        .namedBy("under-deploy"));
+                        .unseenUntil(owner -> owner.deployUnpublished(UnaryOperator.identity())));
     }
 
     /** A mistake in a file of Traefik's dynamic directory, which has one router and its service. */

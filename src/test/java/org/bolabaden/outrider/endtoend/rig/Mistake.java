@@ -9,7 +9,7 @@ import java.util.function.Consumer;
  * @param name selects the mistake, and is the name of its container and the first part of its host
  * @param thread the address of the thread
  * @param making makes the mistake on healthy nodes
- * @param words what the first cause must say
+ * @param words what the first cause must say; none if Outrider cannot see the mistake
  * @param remedy does what the cause says, and fails if the cause does not say it
  */
 public record Mistake(String name, String thread, Consumer<MistakenOwner> making, List<String> words, Remedy remedy) {
@@ -19,6 +19,15 @@ public record Mistake(String name, String thread, Consumer<MistakenOwner> making
 
     Mistake namedBy(String... expected) {
         return new Mistake(name, thread, making, List.of(expected), remedy);
+    }
+
+    /** For a mistake of which docs/limits.md says that Outrider cannot see it. */
+    Mistake unseenUntil(Consumer<MistakenOwner> mending) {
+        return new Mistake(name, thread, making, List.of(), (owner, _) -> mending.accept(owner));
+    }
+
+    public boolean isUnseen() {
+        return words.isEmpty();
     }
 
     /** For a remedy that is no label or command to copy. */

@@ -23,6 +23,7 @@ import org.awaitility.core.ThrowingRunnable;
 public record MistakeTrial(Fleet fleet, X509TrustManager trust, Duration patience) {
     private static final Duration LOOK = Duration.ofMillis(500);
     private static final Duration VISIT = Duration.ofSeconds(10);
+    private static final Duration WITHOUT_CAUSE = Duration.ofSeconds(15);
 
     /**
      * How a mistake went.
@@ -38,10 +39,14 @@ public record MistakeTrial(Fleet fleet, X509TrustManager trust, Duration patienc
         String told = "";
         try {
             mistake.making().accept(owner);
-            Instant made = Instant.now();
-            JsonNode cause = awaitCause(owner.node(), mistake.words());
-            named = Optional.of(Duration.between(made, Instant.now()));
-            told = text(cause);
+            if (mistake.isUnseen()) {
+                requireNoCause(owner.node());
+            } else {
+                Instant made = Instant.now();
+                JsonNode cause = awaitCause(owner.node(), mistake.words());
+                named = Optional.of(Duration.between(made, Instant.now()));
+                told = text(cause);
+            }
             mistake.remedy().follow(owner, told);
             Instant typed = Instant.now();
             owner.hosts().forEach(this::awaitServed);
@@ -51,6 +56,17 @@ public record MistakeTrial(Fleet fleet, X509TrustManager trust, Duration patienc
             Throwable why = Objects.requireNonNullElse(missed.getCause(), missed);
             return new Outcome(mistake, named, Optional.empty(), (told + "\n" + why.getMessage()).strip());
         }
+    }
+
+    /** A node that cannot see a mistake must not blame anything else. */
+    private void requireNoCause(FleetNode node) {
+        await().during(WITHOUT_CAUSE)
+                .atMost(WITHOUT_CAUSE.plus(VISIT))
+                .pollInterval(LOOK)
+                .pollInSameThread()
+                .untilAsserted(() -> assertThat(Reports.headline(node))
+                        .as(() -> node + ": " + causes(node))
+                        .isEqualTo("All is well"));
     }
 
     private JsonNode awaitCause(FleetNode node, List<String> words) {

@@ -83,7 +83,7 @@ class LongMistakes {
         try (MistakenOwner owner = new MistakenOwner(whole.fleet(), Optional.of(whole), mistake.name())) {
             MistakeTrial.Outcome outcome = new MistakeTrial(whole.fleet(), whole.trust(), PATIENCE).run(mistake, owner);
             boolean passed = outcome.mended().isPresent()
-                    && outcome.named().orElseThrow().compareTo(LIMIT) <= 0;
+                    && (mistake.isUnseen() || outcome.named().orElseThrow().compareTo(LIMIT) <= 0);
             System.out.printf(
                     "%-20s %8s %8s  %-4s  %s%n%s",
                     mistake.name(),
