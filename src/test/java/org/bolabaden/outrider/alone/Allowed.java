@@ -32,11 +32,11 @@ enum Allowed {
     WEIGHTS_OUTLAST_A_KILL("the weights of a killed Outrider stay until it starts again") {
         @Override
         boolean applies(History history, int server, double at) {
-            Scenario scenario = history.round.scenario;
             return at < history.round.stoppedAt
                     && history.samples(at - StateRules.SLACK, at).anyMatch(sample -> !sample.running())
-                    && (scenario.version() == HaproxyVersion.V2_6
-                            || scenario.kill()
+                    && (history.round.scenario.version() == HaproxyVersion.V2_6
+                            || history.round
+                                    .kill
                                     .filter(kill -> history.round.reloaded(kill.at(), kill.at()))
                                     .isPresent());
         }
@@ -62,9 +62,7 @@ enum Allowed {
     OPERATOR_HAS_SET_A_WEIGHT("that you have set on the socket") {
         @Override
         boolean applies(History history, int server, double at) {
-            return history.commands(0, at)
-                    .anyMatch(command ->
-                            command.setsWeight() && !command.arguments().equals("weight 0"));
+            return history.commands(0, at).anyMatch(command -> command.setsWeight() && !command.sets("weight 0"));
         }
     },
     UNCHECKED_SERVER_IS_DAMPED("A listed server without `check` in haproxy.cfg gets flap damping") {
@@ -82,7 +80,8 @@ enum Allowed {
             Scenario scenario = history.round.scenario;
             return scenario.mode() == Scenario.Mode.FOLLOW
                     && history.backend.check().form() == CheckForm.NONE
-                    && scenario.kill()
+                    && history.round
+                            .kill
                             .filter(kill -> kill.losesState() && kill.at() < at)
                             .filter(kill -> (scenario.version() == HaproxyVersion.V2_6
                                             && isDown(history, server, kill.at(), kill.at() + 2))

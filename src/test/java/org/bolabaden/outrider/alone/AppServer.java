@@ -4,75 +4,123 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.core.parsetools.RecordParser;
-import java.util.ArrayList;
+import java.net.BindException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
-/** One server behind both HAProxies. It has no queue, so the clients of one do not affect the other's. Confined to the event loop. */
+/**
+ * One server behind both HAProxies. It has no queue, and a rate limit for each, so the clients of one do not affect the other's. Confined
+ * to the event loop.
+ */
 final class AppServer {
     private static final int USUAL_MILLIS = 20;
     private static final int SLOW_MILLIS = 300;
+    private static final int BIND_TRIES = 500;
 
     private final Vertx vertx;
-    private final String address;
-    private final List<Integer> ports;
-    private final List<NetServer> listeners = new ArrayList<>();
+    private final int number;
+    private final List<SocketAddress> addresses;
+    private final Map<SocketAddress, NetServer> listeners = new HashMap<>();
+    private final Map<String, RateLimit.Bucket> bucketsByFrontend = new HashMap<>();
     private Future<?> changed = Future.succeededFuture();
     private Behaviour behaviour = Behaviour.DEAD;
+    private Left left = Left.NOTHING;
+    private RateLimit limit = RateLimit.NONE;
 
-    AppServer(Vertx vertx, String address, List<Integer> ports) {
-        this.vertx = vertx;
-        this.address = address;
-        this.ports = ports;
+    /** What has moved away from the first address. */
+    enum Left {
+        NOTHING,
+        CHECK,
+        ALL
     }
 
-    /** After a failure to open or close a port, all later results fail too. */
+    /** The first address is the one in haproxy.cfg. */
+    AppServer(Vertx vertx, int number, List<SocketAddress> addresses) {
+        this.vertx = vertx;
+        this.number = number;
+        this.addresses = addresses;
+    }
+
     Future<?> become(Behaviour next) {
-        if ((behaviour == Behaviour.DEAD) != (next == Behaviour.DEAD)) {
-            changed = changed.compose(before -> next == Behaviour.DEAD ? close() : listen());
-        }
         behaviour = next;
+        return adjustPorts();
+    }
+
+    Future<?> leave(Left next) {
+        left = next;
+        return adjustPorts();
+    }
+
+    Future<?> limit(RateLimit next) {
+        limit = next;
         return changed;
     }
 
-    private Future<Void> listen() {
-        listeners.clear();
-        return Future.all(ports.stream()
-                        .map(port -> vertx.createNetServer()
-                                .connectHandler(this::accept)
-                                .listen(port, address)
-                                .onSuccess(listeners::add))
-                        .toList())
-                .mapEmpty();
+    /** After a failure to open or close a port, all later results fail too. */
+    private Future<?> adjustPorts() {
+        changed = changed.compose(
+                before -> Future.all(addresses.stream().map(this::adjustPort).toList()));
+        return changed;
     }
 
-    private Future<Void> close() {
-        // The kernel frees a port only at the event loop's next turn.
-        return Future.all(listeners.stream().map(NetServer::close).toList()).compose(closed -> vertx.timer(5));
+    private Future<?> adjustPort(SocketAddress address) {
+        boolean first = address.equals(addresses.getFirst());
+        boolean open = behaviour != Behaviour.DEAD && !(first && left == Left.ALL);
+        if (open == listeners.containsKey(address)) {
+            return Future.succeededFuture();
+        }
+        return open
+                ? listen(address, first, BIND_TRIES)
+                : listeners.remove(address).close();
     }
 
-    private void accept(NetSocket socket) {
+    /** The kernel frees a port only at the event loop's next turn, and later if a child process is just being started. */
+    private Future<NetServer> listen(SocketAddress address, boolean first, int tries) {
+        return vertx.createNetServer()
+                .connectHandler(socket -> accept(socket, first))
+                .listen(address)
+                .onSuccess(listener -> listeners.put(address, listener))
+                .recover(failed -> failed instanceof BindException && tries > 1
+                        ? vertx.timer(20).compose(later -> listen(address, first, tries - 1))
+                        : Future.failedFuture(new IllegalStateException("cannot listen at " + address, failed)));
+    }
+
+    private void accept(NetSocket socket, boolean first) {
         socket.exceptionHandler(reset -> socket.close());
         socket.handler(RecordParser.newDelimited(
-                "\r\n\r\n", head -> serve(socket, head.toString().toLowerCase(Locale.ROOT))));
+                "\r\n\r\n", head -> serve(socket, first, head.toString().toLowerCase(Locale.ROOT))));
     }
 
-    private void serve(NetSocket socket, String request) {
+    private void serve(NetSocket socket, boolean first, String request) {
         if (behaviour == Behaviour.FROZEN) {
-            vertx.setTimer(250, later -> serve(socket, request));
+            vertx.setTimer(250, later -> serve(socket, first, request));
         } else if (behaviour == Behaviour.STARTING) {
             respond(socket, request, "503 Starting", "");
         } else if (request.startsWith("options") || request.startsWith("get /health")) {
-            boolean fails = behaviour == Behaviour.FAILS_CHECKS;
+            boolean fails = behaviour == Behaviour.FAILS_CHECKS || (first && left == Left.CHECK);
             respond(socket, request, fails ? "503 Unavailable" : checkStatus(request), fails ? "" : "ready");
         } else if (behaviour == Behaviour.FAILS_PAGES) {
             respond(socket, request, "500 Error", "");
+        } else if (isOverLimit(request)) {
+            respond(socket, request, limit.status() + " Too Many Requests", "");
         } else {
             boolean slow = behaviour == Behaviour.SLOW;
-            String status = pageStatus(request) + "\r\n" + (slow ? Outcome.SLOW : Outcome.SERVED).header;
-            vertx.setTimer(slow ? SLOW_MILLIS : USUAL_MILLIS, later -> respond(socket, request, status, ""));
+            String head = pageStatus(request) + "\r\n" + (slow ? Outcome.SLOW : Outcome.SERVED).header + "\r\n"
+                    + Response.SERVER_HEADER + number + "\r\nset-cookie: SESSION=1";
+            vertx.setTimer(slow ? SLOW_MILLIS : USUAL_MILLIS, later -> respond(socket, request, head, ""));
         }
+    }
+
+    private boolean isOverLimit(String request) {
+        return limit.exists()
+                && request.lines()
+                        .filter(line -> line.startsWith("x-forwarded-port"))
+                        .map(frontend -> bucketsByFrontend.computeIfAbsent(frontend, any -> limit.new Bucket()))
+                        .anyMatch(bucket -> !bucket.take());
     }
 
     private static String checkStatus(String request) {
@@ -83,6 +131,9 @@ final class AppServer {
     }
 
     private static String pageStatus(String request) {
+        if (request.startsWith("get /cart")) {
+            return "500 Error";
+        }
         return request.startsWith("get /broken")
                 ? "503 Broken"
                 : request.startsWith("get /missing") ? "404 Not Found" : "200 OK";

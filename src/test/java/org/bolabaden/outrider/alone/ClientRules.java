@@ -9,7 +9,8 @@ import java.util.Optional;
  * n such requests less than once in 20,000 comparisons.
  *
  * <p>Requests near a reload, or near a change of state in HAProxy alone, do not count. They are not independent: all of them fare better at
- * the HAProxy whose check happens to come first.
+ * the HAProxy whose check happens to come first. Nor are a user's requests independent while a cookie or a stick table keeps the user at a server,
+ * so {@link SessionRules} judges those backends.
  */
 final class ClientRules {
     private static final double DEVIATIONS = 4.5;
@@ -17,18 +18,24 @@ final class ClientRules {
     private ClientRules() {}
 
     static Optional<String> worse(History history, Outcome bad) {
+        if (history.backend.affinity().remembers()) {
+            return Optional.empty();
+        }
         List<History.Request> differing = history.requests.stream()
                 .filter(request ->
                         (request.ours().compareTo(bad) >= 0) != (request.alone().compareTo(bad) >= 0))
                 .filter(request -> isSteady(history, request.at()))
+                // All requests that wait through a stall time out together, or none does.
+                .filter(request -> !history.round.paused(request.at() - 1, request.doneAt()))
                 .filter(request -> history.backend
                         .eachServer()
                         .noneMatch(
                                 server -> Allowed.DOUBTFUL_OUTAGE_NEEDS_A_RISE.applies(history, server, request.at())))
-                .filter(request -> history.backend
-                        .eachServer()
-                        .noneMatch(server -> history.wasHealthy(server, request.at(), request.at())
-                                && Allowed.TRIAL_AFTER_ERRORS.applies(history, server, request.at())))
+                .filter(request -> history.story.traffic().limit().exists()
+                        || history.backend
+                                .eachServer()
+                                .noneMatch(server -> history.wasHealthy(server, request.at(), request.at())
+                                        && Allowed.TRIAL_AFTER_ERRORS.applies(history, server, request.at())))
                 .toList();
         long ours = differing.stream()
                 .filter(request -> request.ours().compareTo(bad) >= 0)
@@ -42,11 +49,12 @@ final class ClientRules {
 
     private static boolean isSteady(History history, double at) {
         double phase = history.backend.check().phase();
-        // Beside an observer, only the phases of the two HAProxies' own checks make their states differ.
-        boolean byChance = history.round.scenario.mode() == Scenario.Mode.OBSERVE
+        // Where Outrider only watches, only the phases of the two HAProxies' own checks make their states differ.
+        boolean byChance = history.isOnlyWatched()
                 && history.samples(at - phase, at + phase)
                         .anyMatch(sample -> !sample.ours().equals(sample.alone()));
         return !byChance
+                && history.backend.eachServer().noneMatch(server -> history.ownChecks.mayBeStuck(server, at))
                 && !history.round.reloaded(at - phase, at)
                 && history.samples(at - phase, at + phase)
                                 .map(History.Sample::alone)

@@ -20,14 +20,25 @@ record Comparison(Path directory, int atOnce) {
             var rounds = scenarios.stream()
                     .map(scenario -> CompletableFuture.supplyAsync(() -> judge(scenario), threads))
                     .toList();
-            return rounds.stream().flatMap(round -> round.join().stream()).toList();
+            List<Finding> findings =
+                    rounds.stream().flatMap(round -> round.join().stream()).toList();
+            System.out.printf(
+                    "%d backends, %d findings, of which %d harm clients%n",
+                    scenarios.stream()
+                            .mapToInt(scenario -> scenario.stories().size())
+                            .sum(),
+                    findings.size(),
+                    findings.stream()
+                            .filter(finding -> finding.rule().harmsClients())
+                            .count());
+            return findings;
         }
     }
 
     /** For a busy machine: a finding that depends on timing counts if a replay of its backend breaks the same rule. */
     List<Finding> confirmedFindings(List<Scenario> scenarios) {
         List<Finding> first = findings(scenarios);
-        if (!first.stream().allMatch(finding -> finding.rule().dependsOnTiming())) {
+        if (first.isEmpty() || !first.stream().allMatch(finding -> finding.rule().dependsOnTiming())) {
             return first;
         }
         List<Scenario> replays = first.stream()

@@ -1,6 +1,9 @@
 package org.bolabaden.outrider.alone;
 
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Seeded draws. Neighbouring seeds give unrelated draws. */
 final class Dice {
@@ -13,6 +16,11 @@ final class Dice {
     @SafeVarargs
     final <T> T oneOf(T... choices) {
         return choices[below(choices.length)];
+    }
+
+    /** Repeats a draw until its result fits. */
+    <T> T until(Predicate<T> fits, Supplier<T> draw) {
+        return Stream.generate(draw).filter(fits).findFirst().orElseThrow();
     }
 
     int below(int bound) {

@@ -3,111 +3,77 @@ package org.bolabaden.outrider.alone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import org.bolabaden.outrider.alone.DrawnServer.Role;
 
 /**
- * One backend of haproxy.cfg.
+ * One backend of haproxy.cfg. What Outrider may do with it follows from these fields, and never from what Outrider says.
  *
- * @param balance empty if the file has none
- * @param servers the options of each server line
+ * @param balance empty if the file has none, or if the affinity sets it
  */
 record DrawnBackend(
         int number,
         boolean http,
         boolean listen,
         String balance,
-        boolean cookies,
+        Affinity affinity,
+        WeightSource weights,
         DrawnCheck check,
         List<String> options,
-        List<String> servers) {
-    static DrawnBackend draw(int number, Dice dice) {
-        boolean http = dice.percent(90);
-        String balance = dice.percent(80)
-                ? dice.oneOf(
-                        "",
-                        "",
-                        "roundrobin",
-                        "roundrobin",
-                        "roundrobin",
-                        "leastconn",
-                        "leastconn",
-                        "random",
-                        "random(3)")
-                : http
-                        ? dice.oneOf(
-                                "static-rr", "first", "source", "uri", "url_param user", "hdr(X-Client)", "hash path")
-                        : dice.oneOf("static-rr", "first", "source", "rdp-cookie");
-        return new DrawnBackend(
-                number,
-                http,
-                dice.percent(30),
-                balance,
-                http && dice.percent(15),
-                DrawnCheck.draw(dice),
-                options(dice, http),
-                servers(dice));
-    }
-
-    private static List<String> options(Dice dice, boolean http) {
-        return Stream.of(
-                        dice.oneOf("", "option redispatch", "option redispatch 1"),
-                        dice.oneOf("", "", "retries 0", "retries 2"),
-                        http
-                                ? dice.oneOf(
-                                        "",
-                                        "",
-                                        "",
-                                        "retry-on all-retryable-errors",
-                                        "retry-on conn-failure 503",
-                                        "retry-on 404")
-                                : "",
-                        dice.oneOf("", "", "timeout check 2s"),
-                        dice.percent(10) ? "hash-type consistent" : "",
-                        dice.percent(20)
-                                ? "default-server "
-                                        + dice.oneOf("maxconn 100", "slowstart 5s", "on-marked-down shutdown-sessions")
-                                : "",
-                        dice.oneOf("", "load-server-state-from-file global"))
-                .filter(line -> !line.isEmpty())
-                .toList();
-    }
-
-    private static List<String> servers(Dice dice) {
-        int count = dice.oneOf(1, 2, 2, 2, 3, 3, 3, 3, 3, 4);
-        List<Integer> weights = dice.percent(50)
-                ? List.of()
-                : dice.oneOf(
-                        List.of(100), List.of(10), List.of(256), List.of(3, 2, 1), List.of(95, 5), List.of(50, 50, 0));
-        String last = count > 1 && dice.percent(20) ? dice.oneOf(" backup", " backup", " disabled") : "";
-        return IntStream.range(0, count)
-                .mapToObj(i -> (weights.isEmpty() ? "" : " weight " + weights.get(i % weights.size()))
-                        + (i == count - 1 ? last : ""))
-                .toList();
-    }
-
+        List<DrawnServer> servers) {
     String name() {
         return "app" + number;
     }
 
     String frontAddress() {
-        return address(99);
+        return "127.77." + number + ".99";
     }
 
     String address(int server) {
         return "127.77." + number + "." + (100 + server);
     }
 
+    /** The operator may move a server, or its health check, to this address. */
+    String spareAddress(int server) {
+        return "127.77." + number + "." + (150 + server);
+    }
+
+    boolean isAt(int server, String address) {
+        return address.startsWith(address(server)) || address.startsWith(spareAddress(server));
+    }
+
+    String srvName() {
+        return "_" + name() + "._tcp.example.test";
+    }
+
     IntStream eachServer() {
         return IntStream.range(0, servers.size());
     }
 
-    boolean isBackup(int server) {
-        return servers.get(server).endsWith("backup");
+    boolean has(int server, Role role) {
+        return servers.get(server).role() == role;
     }
 
-    /** Whether docs/limits.md promises weights here. */
+    boolean isBackup(int server) {
+        return has(server, Role.BACKUP);
+    }
+
+    boolean hasOption(String start) {
+        return options.stream().anyMatch(option -> option.startsWith(start));
+    }
+
+    /** Whether its clients may be writers, which get other data at the backup. */
+    boolean isDatabase() {
+        return !http && eachServer().anyMatch(this::isBackup);
+    }
+
+    /** Whether a removal moves clients to other state, so that Outrider may only watch. */
+    boolean holdsState() {
+        return affinity != Affinity.NONE || isDatabase();
+    }
+
+    /** Whether the manual promises weights here, given a readable haproxy.cfg. */
     boolean canBeWeighted() {
-        return http && balance.matches("|roundrobin|leastconn|random.*");
+        return http && !holdsState() && weights.isFile() && balance.matches("|roundrobin|leastconn|random.*");
     }
 
     /** Returns its sections, with placeholders for the ports. */
@@ -121,16 +87,22 @@ record DrawnBackend(
         if (!balance.isEmpty()) {
             lines.add("balance " + balance);
         }
-        if (cookies) {
-            lines.add("cookie SERVER insert indirect nocache");
-        }
+        lines.addAll(affinity.lines);
         lines.addAll(options);
         lines.addAll(check.form().lines);
-        eachServer()
-                .forEach(i -> lines.add("server s%d %s:{port} %s%s%s"
-                        .formatted(
-                                i, address(i), check.serverOptions(), cookies ? " cookie s" + i : "", servers.get(i))));
+        if (weights.hasSrvRecords()) {
+            lines.add("server-template s %d %s %s%s"
+                    .formatted(servers.size() + 1, srvName(), check.serverOptions(), weights.serverOptions));
+        } else {
+            eachServer().filter(i -> !has(i, Role.ADDED)).forEach(i -> lines.add("server s" + i + " " + settings(i)));
+        }
         return String.join("\n    ", lines) + "\n";
+    }
+
+    /** Returns what follows the server's name, in the file or in {@code add server}. */
+    String settings(int server) {
+        return address(server) + ":{port} " + check.serverOptions() + weights.serverOptions
+                + affinity.serverOptions(server) + servers.get(server).options();
     }
 
     /** Returns its entry in a services.yaml that lists the servers. */

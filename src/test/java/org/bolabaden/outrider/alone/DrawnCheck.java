@@ -2,9 +2,10 @@ package org.bolabaden.outrider.alone;
 
 /** A backend's health check. A number is 0 if the file leaves it to HAProxy's default. */
 record DrawnCheck(CheckForm form, int inter, int downinter, int fall, int rise) {
-    static DrawnCheck draw(Dice dice) {
-        CheckForm form =
-                dice.percent(35) ? dice.oneOf(CheckForm.CONNECT, CheckForm.GET) : dice.oneOf(CheckForm.values());
+    static DrawnCheck draw(Dice dice, Theme theme) {
+        CheckForm form = dice.percent(35)
+                ? dice.oneOf(CheckForm.CONNECT, CheckForm.GET)
+                : dice.until(theme::allows, () -> dice.oneOf(CheckForm.values()));
         if (form == CheckForm.NONE) {
             return new DrawnCheck(form, 0, 0, 0, 0);
         }

@@ -25,6 +25,9 @@ final class DrawnOutrider implements AutoCloseable {
         Optional.ofNullable(System.getProperty("outrider.alone.release"))
                 .map(ReleasedProgram::command)
                 .ifPresent(sidecar::of);
+        if (scenario.theme().file() == Theme.File.UNREADABLE) {
+            sidecar.environment("OUTRIDER_HAPROXY_CONFIG", "/dev/null");
+        }
         options = switch (scenario.mode()) {
             case FOLLOW -> new String[] {"--haproxy", haproxy.socket()};
             case OBSERVE -> new String[] {"--haproxy", haproxy.socket(), "--observe"};

@@ -5,20 +5,31 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The servers and clients of a round. They share one event loop, so a pause of the machine hits both HAProxies alike. */
 final class Farm implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     private final Context loop = vertx.getOrCreateContext();
-    private final NetClient client = vertx.createNetClient();
+    private final List<NetClient> sources = IntStream.rangeClosed(0, Traffic.USERS_WITH_SESSIONS)
+            .mapToObj(user -> vertx.createNetClient(
+                    user == 0 ? new NetClientOptions() : new NetClientOptions().setLocalAddress("127.78.0." + user)))
+            .toList();
     private final Map<String, AppServer> servers = new HashMap<>();
+    private final Map<String, Agent> agents = new HashMap<>();
     private final List<CompletableFuture<?>> changes = new ArrayList<>();
     private final Ports ports;
     private volatile boolean stopped;
@@ -27,38 +38,81 @@ final class Farm implements AutoCloseable {
         this.ports = ports;
     }
 
+    void open(List<Story> stories) {
+        stories.forEach(story -> story.backend().eachServer().forEach(server -> open(story, server)));
+        SrvResponder responder =
+                new SrvResponder(stories.stream().map(Story::backend).toList(), ports);
+        onLoop(() -> responder.listen(vertx));
+        awaitChanges();
+    }
+
+    private void open(Story story, int server) {
+        DrawnBackend backend = story.backend();
+        String address = backend.address(server);
+        servers.put(address, new AppServer(vertx, server, addresses(story, server)));
+        change(backend, server, app -> app.limit(story.traffic().limit()));
+        change(backend, server, app -> app.become(Behaviour.HEALTHY));
+        if (backend.weights() == WeightSource.AGENT) {
+            Agent agent = new Agent();
+            agents.put(address, agent);
+            onLoop(() -> agent.listen(vertx, address, ports.agent()));
+        }
+    }
+
+    private List<SocketAddress> addresses(Story story, int server) {
+        DrawnBackend backend = story.backend();
+        boolean moves = story.movesServers();
+        List<Integer> open = moves
+                ? List.of(ports.server(), ports.check(), ports.spare())
+                : backend.check().form().hasOwnPort()
+                        ? List.of(ports.server(), ports.check())
+                        : List.of(ports.server());
+        return Stream.of(backend.address(server), backend.spareAddress(server))
+                .limit(moves ? 2 : 1)
+                .flatMap(host -> open.stream().map(port -> SocketAddress.inetSocketAddress(port, host)))
+                .toList();
+    }
+
     /** Waits until all servers behave as they were told. */
     void awaitChanges() {
         changes.forEach(change -> change.orTimeout(1, TimeUnit.MINUTES).join());
         changes.clear();
     }
 
-    void set(DrawnBackend backend, int server, Behaviour behaviour) {
-        List<Integer> open =
-                backend.check().form().hasOwnPort() ? List.of(ports.server(), ports.check()) : List.of(ports.server());
-        AppServer app =
-                servers.computeIfAbsent(backend.address(server), address -> new AppServer(vertx, address, open));
+    void change(DrawnBackend backend, int server, Function<AppServer, Future<?>> change) {
+        AppServer app = servers.get(backend.address(server));
+        onLoop(() -> change.apply(app));
+    }
+
+    Agent agent(DrawnBackend backend, int server) {
+        return agents.get(backend.address(server));
+    }
+
+    private void onLoop(Supplier<Future<?>> change) {
         CompletableFuture<Object> done = new CompletableFuture<>();
-        loop.runOnContext(
-                now -> app.become(behaviour).onSuccess(done::complete).onFailure(done::completeExceptionally));
+        loop.runOnContext(now -> change.get().onSuccess(done::complete).onFailure(done::completeExceptionally));
         changes.add(done);
     }
 
-    /** Sends each request to both HAProxies. */
+    /** Sends each request to both HAProxies. A user with a session waits for both responses, so that the requests have an order. */
     void startClients(History history) {
         Traffic traffic = history.story.traffic();
-        FrontendClient toAlone = new FrontendClient(client, history.backend, ports.alone());
-        FrontendClient toOurs = new FrontendClient(client, history.backend, ports.ours());
+        FrontendClient toAlone = new FrontendClient(sources, history.backend, ports.alone());
+        FrontendClient toOurs = new FrontendClient(sources, history.backend, ports.ours());
         var numbers = IntStream.iterate(0, number -> number + 1).iterator();
+        Set<Integer> waiting = new HashSet<>();
         loop.runOnContext(now -> repeat(1000 / traffic.rate(), () -> {
             double at = history.round.now();
-            String request = traffic.request(numbers.nextInt(), history.backend);
-            Future<Outcome> ours = toOurs.send(request);
-            toAlone.send(request)
-                    .onSuccess(alone -> ours.onSuccess(outcome -> {
+            Traffic.Visit visit = traffic.visit(numbers.nextInt(), history.backend);
+            if (history.backend.affinity().hasSessions() && !waiting.add(visit.user())) {
+                return;
+            }
+            Future<Response> toUs = toOurs.send(visit);
+            toAlone.send(visit)
+                    .onSuccess(alone -> toUs.onSuccess(ours -> {
+                        waiting.remove(visit.user());
                         if (!stopped) {
-                            history.requests.add(
-                                    new History.Request(at, request.startsWith("GET /broken"), alone, outcome));
+                            history.requests.add(new History.Request(at, history.round.now(), visit, alone, ours));
                         }
                     }));
         }));

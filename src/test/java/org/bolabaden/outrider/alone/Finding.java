@@ -3,7 +3,12 @@ package org.bolabaden.outrider.alone;
 /** A broken rule, with all that is needed to understand and to replay it. */
 record Finding(Rule rule, History history, String evidence) {
     String title() {
-        return "%s is broken by %s (%s)".formatted(rule, history.backend.name(), history.round.scenario);
+        return "%s is broken by %s (%s), which %s"
+                .formatted(
+                        rule,
+                        history.backend.name(),
+                        history.round.scenario,
+                        rule.harmsClients() ? "harms clients" : "harms no client");
     }
 
     @Override

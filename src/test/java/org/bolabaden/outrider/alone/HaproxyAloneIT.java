@@ -22,11 +22,11 @@ class HaproxyAloneIT {
 
     @Test
     void drawnBackendsFareNoWorseThanWithHaproxyAlone() {
-        // These seeds have each mode and each HAProxy.
+        // These seeds have each mode and each HAProxy, and the first stalls HAProxy 3.2.
         List<Scenario> scenarios = List.of(
                 Scenario.draw(1, IntStream.range(0, 24)),
-                Scenario.draw(18, IntStream.range(0, 12)),
-                Scenario.draw(29, IntStream.range(0, 6)));
+                Scenario.draw(8, IntStream.range(0, 12)),
+                Scenario.draw(9, IntStream.range(0, 6)));
 
         assertThat(new Comparison(directory, scenarios.size()).confirmedFindings(scenarios))
                 .isEmpty();

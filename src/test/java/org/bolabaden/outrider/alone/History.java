@@ -2,7 +2,9 @@ package org.bolabaden.outrider.alone;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -19,9 +21,26 @@ final class History {
     final Queue<Request> requests = new ConcurrentLinkedQueue<>();
     final List<Sample> samples = new ArrayList<>();
     final List<Change> changes = new ArrayList<>();
-    final List<Story.Command> commands = new ArrayList<>();
+    final List<Command> commands = new ArrayList<>();
+    /** What HAProxy alone has responded to a command, if anything. */
+    final Map<Command, String> responses = new HashMap<>();
 
-    record Request(double at, boolean brokenPage, Outcome alone, Outcome ours) {}
+    final List<Agent.Reply> agentReplies = new ArrayList<>();
+    final OwnChecks ownChecks = new OwnChecks(this);
+
+    record Request(double at, double doneAt, Traffic.Visit visit, Response fromAlone, Response fromOurs) {
+        boolean brokenPage() {
+            return visit.isBroken();
+        }
+
+        Outcome alone() {
+            return fromAlone.outcome();
+        }
+
+        Outcome ours() {
+            return fromOurs.outcome();
+        }
+    }
 
     record Change(double at, int server, Behaviour behaviour) {}
 
@@ -92,8 +111,29 @@ final class History {
         return requests.stream().filter(request -> request.at() >= from && request.at() < to);
     }
 
-    Stream<Story.Command> commands(double from, double to) {
+    Stream<Command> commands(double from, double to) {
         return commands.stream().filter(command -> command.at() >= from && command.at() <= to);
+    }
+
+    boolean isFirstOfRound() {
+        return story == round.scenario.stories().getFirst();
+    }
+
+    /** Whether Outrider may change nothing in this backend. */
+    boolean isOnlyWatched() {
+        return round.scenario.mode() == Scenario.Mode.OBSERVE || backend.holdsState();
+    }
+
+    /** Whether only one of the HAProxies may have heard the server's agent since the last change. */
+    boolean agentMayDiffer(int server, double at) {
+        double since = at - OperatorDraw.AGENT_PHASE;
+        return backend.weights() == WeightSource.AGENT
+                && (round.reloaded(since, at)
+                        || round.paused(since, at)
+                        || commands(since, at).anyMatch(command -> command.server() == server)
+                        || agentReplies.stream()
+                                .anyMatch(
+                                        reply -> reply.server() == server && reply.at() >= since && reply.at() <= at));
     }
 
     Stream<JsonNode> events() {
@@ -102,7 +142,8 @@ final class History {
     }
 
     Stream<JsonNode> events(int server) {
-        return events().filter(event -> event.path("backend").asText().startsWith(backend.address(server)));
+        return events().filter(
+                        event -> backend.isAt(server, event.path("backend").asText()));
     }
 
     /** Whether an event of Outrider's had begun a condition of the server by {@code to}, and none had ended it by {@code from}. */

@@ -1,10 +1,14 @@
 package org.bolabaden.outrider.alone;
 
+import io.vertx.core.Future;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Plays a scenario. One thread makes all changes and takes all samples, so no sample sees a change in only one HAProxy. */
@@ -15,6 +19,7 @@ final class Round {
     private static final double RECOVERY = 70;
     private static final double LONGEST_RISE = 25;
 
+    private final Ports ports;
     private final Farm farm;
     private final List<DrawnHaproxy> both;
     private final DrawnOutrider outrider;
@@ -23,7 +28,8 @@ final class Round {
     private final Schedule schedule = new Schedule();
     private double statusDue;
 
-    private Round(Scenario scenario, Farm farm, List<DrawnHaproxy> both, DrawnOutrider outrider) {
+    private Round(Scenario scenario, Ports ports, Farm farm, List<DrawnHaproxy> both, DrawnOutrider outrider) {
+        this.ports = ports;
         this.farm = farm;
         this.both = both;
         this.outrider = outrider;
@@ -35,36 +41,45 @@ final class Round {
 
     static List<History> play(Scenario scenario, Path directory) throws Exception {
         Ports ports = Ports.free();
-        String file = ports.fill(scenario.haproxyFile());
         try (Farm farm = new Farm(ports)) {
-            scenario.stories().stream()
-                    .map(Story::backend)
-                    .forEach(backend ->
-                            backend.eachServer().forEach(server -> farm.set(backend, server, Behaviour.HEALTHY)));
-            farm.awaitChanges();
-            try (var alone = new DrawnHaproxy(
-                            scenario.version(), file, ports.alone(), directory.resolve("alone.state"));
-                    var ours =
-                            new DrawnHaproxy(scenario.version(), file, ports.ours(), directory.resolve("ours.state"));
+            farm.open(scenario.stories());
+            try (var alone = new DrawnHaproxy(scenario, ports, ports.alone(), directory.resolve("alone.state"));
+                    var ours = new DrawnHaproxy(scenario, ports, ports.ours(), directory.resolve("ours.state"));
                     var outrider = new DrawnOutrider(
                             scenario, ports, ours.process, Files.createDirectory(directory.resolve("outrider")))) {
+                alone.awaitSrvRecords();
+                ours.awaitSrvRecords();
                 outrider.launch();
                 outrider.awaitStart();
-                return new Round(scenario, farm, List.of(alone, ours), outrider).play();
+                return new Round(scenario, ports, farm, List.of(alone, ours), outrider).playUnlessCrashed();
             }
         }
     }
 
-    private List<History> play() throws Exception {
+    private List<History> playUnlessCrashed() throws Exception {
+        try {
+            play();
+        } catch (RuntimeException failed) {
+            double at = log.now();
+            farm.stopClients();
+            if (!both.getLast().dies()) {
+                throw failed;
+            }
+            log.crashedAt = OptionalDouble.of(at);
+        }
+        return histories;
+    }
+
+    private void play() throws Exception {
         histories.forEach(this::scheduleStory);
         log.scenario.reloads().forEach(this::scheduleReload);
-        log.scenario.kill().ifPresent(kill -> {
-            schedule.add(kill.at(), () -> outrider.kill(kill.losesState()));
-            schedule.add(kill.restartAt(), outrider::launch);
-        });
+        log.scenario.stalls().forEach(stall -> schedule.add(stall.at(), () -> stall(stall)));
+        log.scenario.kill().ifPresent(this::scheduleKill);
+        schedule.add(Story.END, () -> changeAllServers(app -> app.leave(AppServer.Left.NOTHING)));
+        schedule.add(Story.END, () -> changeAllServers(app -> app.limit(RateLimit.NONE)));
         histories.forEach(farm::startClients);
         farm.watchForPauses(log);
-        while (log.now() < Story.END || !schedule.isDone() || !outrider.hasStarted()) {
+        while (!schedule.isDone() || !outrider.hasStarted()) {
             step();
         }
         outrider.awaitStart();
@@ -74,7 +89,6 @@ final class Round {
         log.stoppedAt = log.now();
         goOnUntil(LONGEST_RISE, Rule.SAME_AFTER_STOP);
         farm.stopClients();
-        return histories;
     }
 
     private void goOnUntil(double patience, Rule... rules) throws Exception {
@@ -89,13 +103,13 @@ final class Round {
 
     private void step() throws Exception {
         Thread.sleep(SAMPLE_INTERVAL);
-        schedule.runUntil(log.now());
+        schedule.runUntil(log.storyTime());
         farm.awaitChanges();
         var alone = both.getFirst().servers();
         var ours = both.getLast().servers();
         for (History history : histories) {
-            String name = history.backend.name();
-            history.samples.add(new History.Sample(log.now(), outrider.hasStarted(), alone.get(name), ours.get(name)));
+            history.samples.add(new History.Sample(
+                    log.now(), outrider.hasStarted(), alone.rows(history.backend), ours.rows(history.backend)));
         }
         if (outrider.hasStarted() && log.now() > statusDue) {
             double at = log.now();
@@ -112,28 +126,66 @@ final class Round {
             }
         }
         history.story.commands().forEach(command -> schedule.add(command.at(), () -> send(history, command)));
+        for (Agent.Reply reply : history.story.agentReplies()) {
+            schedule.add(reply.at(), () -> {
+                history.agentReplies.add(new Agent.Reply(log.now(), reply.server(), reply.text()));
+                farm.agent(history.backend, reply.server()).reply(reply.text());
+            });
+        }
     }
 
     private void change(History history, int server, Behaviour behaviour) {
         if (history.behaviour(server, log.now()) != behaviour) {
             history.changes.add(new History.Change(log.now(), server, behaviour));
-            farm.set(history.backend, server, behaviour);
+            farm.change(history.backend, server, app -> app.become(behaviour));
         }
     }
 
-    private void send(History history, Story.Command command) {
-        String line = "set server %s/s%d %s".formatted(history.backend.name(), command.server(), command.arguments());
-        history.commands.add(new Story.Command(log.now(), command.server(), command.arguments()));
-        both.forEach(haproxy -> haproxy.process.byHand(line));
+    private void changeAllServers(Function<AppServer, Future<?>> change) {
+        histories.forEach(history ->
+                history.backend.eachServer().forEach(server -> farm.change(history.backend, server, change)));
+        farm.awaitChanges();
+    }
+
+    private void send(History history, Command command) {
+        Command sent = command.sentAt(log.now());
+        history.commands.add(sent);
+        for (DrawnHaproxy haproxy : both) {
+            String response = haproxy.send(history.backend, command.server(), ports.fill(command.line()));
+            history.responses.putIfAbsent(sent, response);
+        }
+        if (command.leaves() != AppServer.Left.NOTHING) {
+            farm.change(history.backend, command.server(), app -> app.leave(command.leaves()));
+        }
+    }
+
+    private void stall(Stall stall) throws Exception {
+        double from = log.now();
+        stall.hit(both);
+        log.stalls.add(new RoundLog.Span(from, log.now()));
+    }
+
+    private void scheduleKill(Scenario.Kill kill) {
+        schedule.add(kill.at(), () -> {
+            double at = log.now();
+            log.kill = Optional.of(new Scenario.Kill(at, at + kill.restartAt() - kill.at(), kill.losesState()));
+            outrider.kill(kill.losesState());
+        });
+        schedule.add(kill.restartAt(), outrider::launch);
     }
 
     private void scheduleReload(Scenario.Reload reload) {
+        double[] savedAt = new double[1];
+        schedule.add(reload.savedAt(), () -> savedAt[0] = log.now());
         both.forEach(haproxy -> schedule.add(reload.savedAt(), haproxy::saveStates));
         schedule.add(reload.at(), () -> {
+            // A reload brings back the addresses in the file.
+            changeAllServers(app -> app.leave(AppServer.Left.NOTHING));
             for (DrawnHaproxy haproxy : both) {
                 haproxy.reload();
             }
-            log.reloads.add(new RoundLog.Span(reload.savedAt(), log.now()));
+            both.forEach(DrawnHaproxy::awaitSrvRecords);
+            log.reloads.add(new RoundLog.Span(savedAt[0], log.now()));
         });
     }
 }

@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
@@ -12,6 +14,7 @@ import java.util.stream.Stream;
 final class RoundLog {
     final Scenario scenario;
     final List<Span> reloads = new ArrayList<>();
+    final List<Span> stalls = new ArrayList<>();
     final List<Span> pauses = new CopyOnWriteArrayList<>();
     final List<Status> statuses = new CopyOnWriteArrayList<>();
     final List<JsonNode> events;
@@ -22,7 +25,15 @@ final class RoundLog {
 
     double stoppedAt = Double.POSITIVE_INFINITY;
 
-    record Span(double from, double to) {}
+    Optional<Scenario.Kill> kill = Optional.empty();
+    /** The round ends early if our HAProxy dies. */
+    OptionalDouble crashedAt = OptionalDouble.empty();
+
+    record Span(double from, double to) {
+        boolean overlaps(double begin, double end) {
+            return from <= end && to >= begin;
+        }
+    }
 
     /** A response of {@code /api/v1/overview}. */
     record Status(double at, JsonNode overview) {
@@ -53,11 +64,27 @@ final class RoundLog {
         return Duration.between(began, Instant.parse(event.path("ts").asText())).toMillis() / 1e3;
     }
 
+    /** Returns the time in the stories, which stands still during a stall. */
+    double storyTime() {
+        return now()
+                - stalls.stream()
+                        .mapToDouble(stall -> stall.to() - stall.from())
+                        .sum();
+    }
+
     boolean paused(double from, double to) {
-        return pauses.stream().anyMatch(pause -> pause.from() <= to && pause.to() >= from);
+        return machinePaused(from, to) || stalled(from, to);
+    }
+
+    boolean machinePaused(double from, double to) {
+        return pauses.stream().anyMatch(pause -> pause.overlaps(from, to));
+    }
+
+    boolean stalled(double from, double to) {
+        return stalls.stream().anyMatch(stall -> stall.overlaps(from, to));
     }
 
     boolean reloaded(double from, double to) {
-        return reloads.stream().anyMatch(reload -> reload.from() <= to && reload.to() >= from);
+        return reloads.stream().anyMatch(reload -> reload.overlaps(from, to));
     }
 }

@@ -9,7 +9,17 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 
 /** All that a seed decides. Any fifteen seeds in a row have each mode with each HAProxy. */
 record Scenario(
-        long seed, HaproxyVersion version, Mode mode, List<Reload> reloads, Optional<Kill> kill, List<Story> stories) {
+        long seed,
+        HaproxyVersion version,
+        Mode mode,
+        Theme theme,
+        List<Reload> reloads,
+        List<Stall> stalls,
+        Optional<Kill> kill,
+        List<Story> stories) {
+    /** The backend of idle servers that makes {@code show servers state} longer than HAProxy's buffer of 16 kB. */
+    static final String SPARES = "spares-" + "x".repeat(60);
+
     private static final List<HaproxyVersion> VERSIONS =
             List.of(HaproxyVersion.V2_6, HaproxyVersion.V3_2, HaproxyVersion.V3_4);
     private static final List<Mode> MODES = List.of(Mode.FOLLOW, Mode.FOLLOW, Mode.FOLLOW, Mode.LISTED, Mode.OBSERVE);
@@ -35,16 +45,27 @@ record Scenario(
         double killAt = dice.between(25, Story.END - 6);
         Kill kill = new Kill(killAt, killAt + dice.oneOf(0, 2, 6), dice.percent(50));
         boolean killed = dice.percent(65);
-        // A bug that errors provoke can hide all others in its round, so some rounds have only slow servers.
-        boolean errors = dice.percent(75);
+        HaproxyVersion version = VERSIONS.get(Math.floorMod(seed, VERSIONS.size()));
+        Mode mode = MODES.get(Math.floorMod(seed, MODES.size()));
+        Theme theme = Theme.draw(dice, mode == Mode.LISTED);
         return new Scenario(
                 seed,
-                VERSIONS.get(Math.floorMod(seed, VERSIONS.size())),
-                MODES.get(Math.floorMod(seed, MODES.size())),
+                version,
+                mode,
+                theme,
                 reloads,
+                dice.percent(version == HaproxyVersion.V3_2 ? 60 : 20) ? stalls(dice) : List.of(),
                 killed ? Optional.of(kill) : Optional.empty(),
-                backends.mapToObj(number -> Story.draw(number, errors, new Dice(seed * 1000 + number)))
+                backends.mapToObj(number -> Story.draw(number, theme, new Dice(seed * 1000 + number)))
                         .toList());
+    }
+
+    /** The stalls come close together, so that most of the round is judged in full. */
+    private static List<Stall> stalls(Dice dice) {
+        double first = dice.between(Story.BEGIN, Story.END - 12);
+        return IntStream.range(0, 4)
+                .mapToObj(i -> new Stall(first + 3 * i, dice.oneOf(3, 4)))
+                .toList();
     }
 
     String haproxyFile() {
@@ -52,11 +73,21 @@ record Scenario(
                 global
                     maxconn 2000
                     server-state-file {stateFile}
+                resolvers names
+                    nameserver loopback 127.0.0.1:{dnsPort}
+                    accepted_payload_size 8192
                 defaults
                     timeout connect 2s
                     timeout client 1m
                     timeout server 4s
-                """ + stories.stream().map(story -> story.backend().text()).collect(Collectors.joining());
+                """ + stories.stream().map(story -> story.backend().text()).collect(Collectors.joining())
+                + (stalls.isEmpty() ? "" : spares());
+    }
+
+    private static String spares() {
+        return IntStream.rangeClosed(1, 150)
+                .mapToObj(i -> "    server s%d 127.77.255.%d:{port} disabled\n".formatted(i, i))
+                .collect(Collectors.joining("", "backend " + SPARES + "\n", ""));
     }
 
     String servicesFile() {
@@ -74,6 +105,7 @@ record Scenario(
 
     @Override
     public String toString() {
-        return "seed " + seed + ", " + version + ", " + mode;
+        return "seed " + seed + ", " + version + ", " + mode + ", " + theme.file() + " file"
+                + (stalls.isEmpty() ? "" : ", stalls");
     }
 }

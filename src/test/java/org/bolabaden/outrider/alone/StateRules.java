@@ -9,6 +9,23 @@ final class StateRules {
 
     private StateRules() {}
 
+    /** A crash counts for the round's first backend. */
+    static Optional<String> crash(History history) {
+        return history.round.crashedAt.stream()
+                .filter(at -> history.isFirstOfRound())
+                .mapToObj("HAProxy was dead at %.1f s"::formatted)
+                .findFirst();
+    }
+
+    /** Where Outrider may only watch, a server is out that HAProxy's own checks cannot have taken out. */
+    static Optional<String> takenOutByWatcher(History history) {
+        return history.first((sample, server) -> history.isOnlyWatched()
+                && sample.alone().get(server).serves()
+                && !sample.ours().get(server).serves()
+                && !history.agentMayDiffer(server, sample.at())
+                && !history.ownChecks.mayBeOut(server, sample.at(), sample.at()));
+    }
+
     /** A server whose pages work is out before {@code fall} checks can have failed. After a reload or maintenance, one check is enough. */
     static Optional<String> outBeforeFall(History history) {
         DrawnCheck check = history.backend.check();
@@ -36,6 +53,7 @@ final class StateRules {
                                 && history.behaviours(server, earlier.at() - check.longestFall(), earlier.at())
                                         .allMatch(check.form()::fails)
                                 && isUndisturbed(history, server, earlier.at(), sample.at()))
+                && !history.agentMayDiffer(server, sample.at())
                 && !Allowed.LAST_SERVER_SKIPS_ITS_RISE.applies(history, server, sample.at()));
     }
 
@@ -53,14 +71,6 @@ final class StateRules {
                         sample.at() - history.backend.check().phase(),
                         sample.at(),
                         earlier -> isOutOnlyWithUs(history, earlier, server)));
-    }
-
-    static Optional<String> operatorOverruled(History history) {
-        return history.first((sample, server) -> {
-            ServerRow alone = sample.alone().get(server);
-            return (alone.maintenance() || alone.drain() || alone.weight() == 0)
-                    && sample.ours().get(server).serves();
-        });
     }
 
     /** The two HAProxies do not come to the same states and weights in that time. */
@@ -94,6 +104,8 @@ final class StateRules {
     private static boolean isOutOnlyWithUs(History history, History.Sample sample, int server) {
         return sample.alone().get(server).serves()
                 && !sample.ours().get(server).serves()
+                && !history.agentMayDiffer(server, sample.at())
+                && !history.ownChecks.mayBeStuck(server, sample.at())
                 && !Allowed.staysOut(history, server, sample.at());
     }
 

@@ -14,7 +14,7 @@ final class StatusRules {
 
     /** An error that names no service counts for the round's first backend. */
     static Optional<String> internalError(History history) {
-        boolean first = history.story.equals(history.round.scenario.stories().getFirst());
+        boolean first = history.isFirstOfRound();
         return Stream.concat(
                         history.events(),
                         history.round.events.stream().filter(event -> first && !event.hasNonNull("service")))
@@ -50,6 +50,10 @@ final class StatusRules {
                 // serves on.
                 .filter(status -> !(history.round.paused(status.at() - StateRules.SLACK, status.at())
                         && history.round.reloaded(status.at() - StateRules.SLACK, status.at())))
+                .filter(status -> !history.round.stalled(status.at() - StateRules.SLACK, status.at() + 2))
+                // A new worker has no server until its resolver has the SRV records, and no sample is taken meanwhile.
+                .filter(status -> !(history.backend.weights().hasSrvRecords()
+                        && history.round.reloaded(status.at() - StateRules.SLACK, status.at() + 2)))
                 .flatMap(status -> status.faultsOf(name)
                         .filter(cause -> RoundLog.Status.takesDown(cause, name))
                         .filter(cause -> allGot(history, status.at(), request -> request.ours() != Outcome.FAILED))

@@ -5,29 +5,40 @@ import java.util.Comparator;
 import java.util.List;
 
 /** What happens to one backend. The episodes overlap, and all servers are healthy from {@link #END} on. */
-record Story(DrawnBackend backend, Traffic traffic, List<Episode> episodes, List<Command> commands) {
+record Story(
+        DrawnBackend backend,
+        Traffic traffic,
+        List<Episode> episodes,
+        List<Command> commands,
+        List<Agent.Reply> agentReplies) {
     static final int BEGIN = 8;
     static final int END = 64;
 
     record Episode(int server, Behaviour behaviour, double from, double to) {}
 
-    /** An operator's {@code set server}, with such arguments as {@code state drain}. */
-    record Command(double at, int server, String arguments) {
-        boolean setsWeight() {
-            return arguments.startsWith("weight");
+    static Story draw(int number, Theme theme, Dice dice) {
+        DrawnBackend backend = new BackendDraw(number, theme, dice).backend();
+        Traffic traffic = Traffic.draw(dice, backend, theme.errors());
+        Story story = new Story(backend, traffic, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        if (backend.isDatabase() && theme.errors()) {
+            story.addRestarts(dice);
+        } else {
+            // A rate limit and SRV weights matter once Outrider has a reason to shift load.
+            story.addTrouble(
+                    dice,
+                    theme.errors()
+                            && !traffic.limit().exists()
+                            && backend.weights().isFile());
         }
+        for (int left = dice.oneOf(0, 0, 1, 1, 2); left > 0; left--) {
+            story.addTrouble(dice, theme.errors());
+        }
+        new OperatorDraw(story, theme, dice).draw();
+        return story;
     }
 
-    static Story draw(int number, boolean errors, Dice dice) {
-        DrawnBackend backend = DrawnBackend.draw(number, dice);
-        Story story = new Story(backend, Traffic.draw(dice, backend, errors), new ArrayList<>(), new ArrayList<>());
-        for (int left = dice.oneOf(1, 1, 2, 2, 3); left > 0; left--) {
-            story.addTrouble(dice, errors);
-        }
-        if (dice.percent(30)) {
-            story.addCommands(dice);
-        }
-        return story;
+    boolean movesServers() {
+        return commands.stream().anyMatch(command -> command.leaves() != AppServer.Left.NOTHING);
     }
 
     /** Where episodes of one server overlap, the worst counts. */
@@ -71,27 +82,20 @@ record Story(DrawnBackend backend, Traffic traffic, List<Episode> episodes, List
             add(server, Behaviour.DEAD, at, dead);
             add(server, Behaviour.STARTING, at, dead + starting);
             if (!state.isEmpty()) {
-                commands.add(new Command(at - 1, server, "state " + state));
-                commands.add(new Command(at + dead + starting + 0.5, server, "state ready"));
+                commands.add(Command.set(at - 1, server, "state " + state));
+                commands.add(Command.set(at + dead + starting + 0.5, server, "state ready"));
             }
         }
     }
 
-    private void addCommands(Dice dice) {
-        String arguments = dice.oneOf(
-                "state drain", "state maint", "weight 0", "weight 1", "weight 5", "weight 100", "weight 50%");
-        Command first = new Command(
-                dice.between(BEGIN, END - 10), dice.below(backend.servers().size()), arguments);
-        commands.add(first);
-        if (dice.percent(50)) {
-            commands.add(new Command(
-                    dice.between(first.at() + 2, END),
-                    first.server(),
-                    first.setsWeight() ? "weight 100%" : "state ready"));
+    /** Quick restarts of a database's primary, most of which its {@code fall} hides. */
+    private void addRestarts(Dice dice) {
+        for (double at = dice.between(BEGIN, 20); at < END - 5; at += dice.between(18, 40)) {
+            add(0, Behaviour.DEAD, at, dice.between(1, backend.check().shortestFall() + 1));
         }
     }
 
-    private void add(int server, Behaviour behaviour, double from, double length) {
+    void add(int server, Behaviour behaviour, double from, double length) {
         episodes.add(new Episode(server, behaviour, from, Math.min(END, from + length)));
     }
 }

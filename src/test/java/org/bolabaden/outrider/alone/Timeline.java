@@ -17,12 +17,18 @@ final class Timeline {
     Timeline(History history) {
         RoundLog round = history.round;
         history.changes.forEach(change -> add(change.at(), "s%d becomes %s", change.server(), change.behaviour()));
-        history.commands.forEach(
-                command -> add(command.at(), "operator: set server s%d %s", command.server(), command.arguments()));
+        history.commands.forEach(command -> add(
+                command.at(),
+                "operator: %s%s",
+                command.line().replace(Command.SERVER, "s" + command.server()),
+                history.responses.get(command).isEmpty() ? "" : " -> " + history.responses.get(command)));
+        history.agentReplies.forEach(
+                reply -> add(reply.at(), "the agent of s%d says %s", reply.server(), reply.text()));
+        round.stalls.forEach(stall -> add(stall.from(), "both HAProxies stand still until %.1f", stall.to()));
+        round.pauses.forEach(pause -> add(pause.from(), "the machine pauses until %.1f", pause.to()));
         round.reloads.forEach(reload -> add(reload.to(), "reloaded; the states were saved at %.1f", reload.from()));
-        round.scenario
-                .kill()
-                .ifPresent(kill -> add(kill.at(), "kill -9, and the state is %s", kill.losesState() ? "lost" : "kept"));
+        round.kill.ifPresent(
+                kill -> add(kill.at(), "kill -9, and the state is %s", kill.losesState() ? "lost" : "kept"));
         add(round.stoppedAt, "Outrider has stopped");
         history.events()
                 .forEach(event -> add(
@@ -41,8 +47,7 @@ final class Timeline {
             // A weight that moves gets a line only when it passes a power of two.
             String rough = sample.running() + " " + sample.alone()
                     + sample.ours().stream()
-                            .map(row -> new ServerRow(
-                                    row.up(), row.maintenance(), row.drain(), Integer.highestOneBit(row.weight())))
+                            .map(row -> row.withWeight(Integer.highestOneBit(row.weight())))
                             .toList();
             if (!rough.equals(last)) {
                 add(

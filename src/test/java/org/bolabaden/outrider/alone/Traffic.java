@@ -5,28 +5,48 @@ package org.bolabaden.outrider.alone;
  *
  * @param rate requests a second
  * @param burstAt from this request on, a client asks eight times in a row for a broken page; negative if none does
+ * @param cartPercent the share of one user, whose only page is a broken cart
  */
-record Traffic(long seed, int rate, int missingPercent, int brokenPercent, int burstAt) {
+record Traffic(
+        long seed, int rate, int missingPercent, int brokenPercent, int burstAt, int cartPercent, RateLimit limit) {
+    static final int USERS_WITH_SESSIONS = 12;
+
+    enum Page {
+        USUAL,
+        MISSING,
+        BROKEN,
+        CART
+    }
+
+    record Visit(int user, Page page) {
+        boolean isBroken() {
+            return page == Page.BROKEN || page == Page.CART;
+        }
+    }
+
     static Traffic draw(Dice dice, DrawnBackend backend, boolean errors) {
-        int rate = backend.http() ? dice.oneOf(1, 4, 4, 12, 12) : 3;
+        boolean sessions = backend.affinity().hasSessions();
+        int rate = !backend.http() ? 3 : sessions ? dice.oneOf(4, 8) : dice.oneOf(1, 4, 4, 12, 12);
         return new Traffic(
                 dice.below(1_000_000),
                 rate,
                 dice.oneOf(0, 3, 15),
                 errors ? dice.oneOf(0, 0, 1, 4) : 0,
-                errors && dice.percent(25) ? dice.below(rate * Story.END) : -1);
+                errors && dice.percent(25) ? dice.below(rate * Story.END) : -1,
+                errors && backend.http() && dice.percent(sessions ? 50 : 5) ? dice.oneOf(20, 45) : 0,
+                RateLimit.draw(dice, backend, rate));
     }
 
-    String request(int number, DrawnBackend backend) {
+    /** The cart is broken from the first episode to the last. */
+    Visit visit(int number, DrawnBackend backend) {
         Dice dice = new Dice(seed * 100_000 + number);
+        if (number > rate * Story.BEGIN && number < rate * Story.END && dice.percent(cartPercent)) {
+            return new Visit(0, Page.CART);
+        }
         boolean burst = burstAt >= 0 && number >= burstAt && number < burstAt + 8;
-        String page =
-                burst || dice.percent(brokenPercent) ? "broken" : dice.percent(missingPercent) ? "missing" : "page";
-        int user = dice.below(1000);
-        String cookie = backend.cookies() && dice.percent(60)
-                ? "Cookie: SERVER=s" + user % backend.servers().size() + "\r\n"
-                : "";
-        return "GET /" + page + "/" + user + "?user=" + user + " HTTP/1.1\r\nHost: app.example.org\r\nX-Client: " + user
-                + "\r\n" + cookie + "\r\n";
+        Page page = burst || dice.percent(brokenPercent)
+                ? Page.BROKEN
+                : dice.percent(missingPercent) ? Page.MISSING : Page.USUAL;
+        return new Visit(1 + dice.below(backend.affinity().hasSessions() ? USERS_WITH_SESSIONS : 1000), page);
     }
 }

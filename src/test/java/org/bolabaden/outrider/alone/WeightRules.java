@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.alone;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -18,22 +17,33 @@ final class WeightRules {
 
     /** The operator's weight is the one that HAProxy alone has, where that is not the file's. */
     static Optional<String> operatorOverruled(History history) {
-        List<ServerRow> file = history.samples.getFirst().alone();
         return history.first((sample, server) -> {
-            Predicate<History.Sample> overruled =
-                    one -> one.alone().get(server).weight() != file.get(server).weight()
+            Predicate<History.Sample> overruled = one ->
+                    one.alone().get(server).weight() != one.alone().get(server).fileWeight()
                             && one.alone().get(server).weight()
                                     != one.ours().get(server).weight();
             return overruled.test(sample)
+                    && !history.agentMayDiffer(server, sample.at())
                     && !Allowed.SMALL_WEIGHT_IS_MISTAKEN.applies(history, server, sample.at())
                     && history.throughout(sample.at() - 2, sample.at(), overruled);
         });
     }
 
+    /** Outrider has changed a weight that an agent or an SRV record sets, or on which the clients' state depends. */
+    static Optional<String> changedAgainstTheFile(History history) {
+        DrawnBackend backend = history.backend;
+        return history.first((sample, server) ->
+                (backend.holdsState() || !backend.weights().isFile()) && weightDiffers(history, sample, server));
+    }
+
+    private static boolean weightDiffers(History history, History.Sample sample, int server) {
+        return sample.ours().get(server).weight() != sample.alone().get(server).weight()
+                && !history.agentMayDiffer(server, sample.at());
+    }
+
     static Optional<String> changedByObserver(History history) {
         return history.first((sample, server) -> history.round.scenario.mode() == Scenario.Mode.OBSERVE
-                && (sample.ours().get(server).weight()
-                                != sample.alone().get(server).weight()
+                && (weightDiffers(history, sample, server)
                         || sample.ours().get(server).drain()
                                 != sample.alone().get(server).drain()
                         || sample.ours().get(server).maintenance()
@@ -57,7 +67,10 @@ final class WeightRules {
 
     /** The only bad server of a pool with enough clients has kept most of its weight. */
     static Optional<String> keepsItsLoad(History history, Behaviour bad, Outcome felt) {
-        if (!history.backend.canBeWeighted() || history.round.scenario.mode() == Scenario.Mode.OBSERVE) {
+        if (!history.backend.canBeWeighted()
+                || history.isOnlyWatched()
+                || history.round.scenario.theme().file() != Theme.File.PLAIN
+                || history.story.traffic().limit().exists()) {
             return Optional.empty();
         }
         return history.first((sample, server) -> {
@@ -79,6 +92,7 @@ final class WeightRules {
                                             .count()
                                     >= MIN_RATE * TIME_TO_LOWER)
                     && !history.round.paused(from, to)
+                    && history.commands(from, to).allMatch(command -> command.sets("state") || command.setsWeight())
                     && !Allowed.OPERATOR_HAS_SET_A_WEIGHT.applies(history, server, to);
         });
     }
