@@ -40,10 +40,13 @@ class OwnersHaproxyIT {
                             .at("/unconfirmed/entries")
                             .findValuesAsText("server"))
                     .contains("Web_Farm/one"));
-            // HAProxy 2.6 does not tell a backend's algorithm, so without the file Outrider would only watch.
+            // At level user, HAProxy 2.6 does not tell a backend's algorithm, so without the file Outrider would only
+            // watch.
             assertThat(type(without, "observed").out())
                     .contains("Web_Farm: only watched")
                     .doesNotContain("Web_Farm/one");
+            assertThat(type(withRights, "drain", "ssh/one", "--move-primary").err())
+                    .contains("starts no failover");
             withRights.drain("ssh/one");
             withRights.awaitEvent(
                     "haproxy_change_withheld",

@@ -100,6 +100,10 @@ public record OperatorCommandExecutor(SidecarComponents stages, Consumer<Boolean
         new HaproxyDrainPrecheck(stages).check(target, request.forced(), unsafe);
         Optional<SiteDrain> site = SiteDrain.of(stages, target, request, unsafe);
         if (request.movesPrimaries()) {
+            if (stages.settings().haproxy().observed()) {
+                throw new DrainRefusedException(
+                        target, "this is a dry run, in which Outrider starts no failover; leave out --move-primary");
+            }
             stages.drains().refuseIfLast(target, request, world());
             movePrimaries(target, request.forced(), unsafe);
         }
