@@ -36,9 +36,15 @@ public interface BackendsReceivingTraffic {
             this(servers, Map.of());
         }
 
-        /** Returns the server's administrative state: the plan's, or in a dry run the proxy's. */
+        /** Returns the server's administrative state: the plan's, or the proxy's if Outrider leaves the server to it. */
         public ServerPlan.Admin state(ServerPlan server) {
-            return inDryRun(server).map(DryRunServer::state).orElse(server.admin());
+            return inDryRun(server)
+                    .map(DryRunServer::state)
+                    .orElse(isLeftIn(server) ? ServerPlan.Admin.READY : server.admin());
+        }
+
+        private boolean isLeftIn(ServerPlan server) {
+            return server.admin() == ServerPlan.Admin.MAINT && server.handling().leftToHaproxy() && serving(server);
         }
 
         /** Returns why the server has its plan. A dry run tells the plan as something that Outrider would do. */
@@ -67,7 +73,7 @@ public interface BackendsReceivingTraffic {
         /** Returns the weights of a ready server in the proxy; else, or if no proxy tells, those of the plan and the registry. */
         public Weights weights(ServerPlan server) {
             return Optional.ofNullable(servers.get(server.backend().id()))
-                    .filter(_ -> server.admin() == ServerPlan.Admin.READY)
+                    .filter(_ -> server.admin() == ServerPlan.Admin.READY || isLeftIn(server))
                     .flatMap(Server::weights)
                     .or(() -> inDryRun(server).map(DryRunServer::weights))
                     .orElseGet(() -> new Weights(

@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.plan;
 
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
@@ -69,13 +68,8 @@ record ServerPlanFactory(ServerStateRuleInput server, ServerStateRule rule) {
     }
 
     private String finding() {
-        PoolAvailability pool = server.pool();
-        boolean watched = pool.input().leftToHaproxy().contains(pool.service().name())
-                && !server.isUnchecked()
-                && !server.isEjected()
-                && !server.is(BackendVerdict::repeatsHaproxy);
         return server.word() + ": " + server.evidence()
-                + (watched ? "; Outrider leaves it to HAProxy to take it out" : "");
+                + (server.isOnlyWatched() ? "; Outrider leaves it to HAProxy to take it out" : "");
     }
 
     private String place() {

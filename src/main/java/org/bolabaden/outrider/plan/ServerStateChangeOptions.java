@@ -11,7 +11,7 @@ import org.bolabaden.outrider.health.verdicts.HealthVerdictReason;
  *
  * @param keptIfLast the server is neither proven dead nor forced out, so it stays if the proxy has no other
  * @param passedOver even the server's own node shall send clients elsewhere
- * @param leftToHaproxy HAProxy's own health check took the server out and will bring it back, so it is not held down
+ * @param leftToHaproxy HAProxy's own health check takes the server out and brings it back, so it is not held down
  */
 public record ServerStateChangeOptions(Order order, boolean keptIfLast, boolean passedOver, boolean leftToHaproxy) {
     public static final ServerStateChangeOptions PLAIN = of(Order.APPLY);
@@ -57,8 +57,7 @@ public record ServerStateChangeOptions(Order order, boolean keptIfLast, boolean 
     }
 
     static ServerStateChangeOptions out(ServerStateRuleInput server, Order order) {
-        return new ServerStateChangeOptions(
-                order, false, order == Order.OMIT, server.is(BackendVerdict::repeatsHaproxy));
+        return new ServerStateChangeOptions(order, false, order == Order.OMIT, server.isLeftToHaproxy());
     }
 
     static ServerStateChangeOptions out(ServerStateRuleInput server) {
@@ -67,7 +66,7 @@ public record ServerStateChangeOptions(Order order, boolean keptIfLast, boolean 
                 orderOut(server),
                 server.isUnchecked() || !(proven || server.pool().drains().isForced(server.backend())),
                 server.pool().service().route().isPresent() && isPassedOver(server),
-                server.is(BackendVerdict::repeatsHaproxy));
+                server.isLeftToHaproxy());
     }
 
     private static Order orderOut(ServerStateRuleInput server) {

@@ -73,6 +73,18 @@ record ServerStateRuleInput(PoolAvailability pool, Backend backend, Status statu
         return status == Status.HELD;
     }
 
+    /** Returns true if the backend has failed, and its backend in haproxy.cfg allows no early mark-down. */
+    boolean isOnlyWatched() {
+        return pool.input().leftToHaproxy().contains(pool.service().name())
+                && !isUnchecked()
+                && !isEjected()
+                && !is(BackendVerdict::repeatsHaproxy);
+    }
+
+    boolean isLeftToHaproxy() {
+        return isOnlyWatched() || is(BackendVerdict::repeatsHaproxy);
+    }
+
     boolean isAway() {
         return pool.drains().isAway(backend);
     }
