@@ -3,6 +3,7 @@ package org.bolabaden.outrider.alone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.alone.DrawnServer.Role;
 
 /**
@@ -37,8 +38,13 @@ record DrawnBackend(
         return "127.77." + number + "." + (150 + server);
     }
 
+    /** Returns the target of the server's SRV record. */
+    String host(int server) {
+        return "s" + server + "." + name() + ".example.test";
+    }
+
     boolean isAt(int server, String address) {
-        return address.startsWith(address(server)) || address.startsWith(spareAddress(server));
+        return Stream.of(address(server), spareAddress(server), host(server)).anyMatch(address::startsWith);
     }
 
     String srvName() {

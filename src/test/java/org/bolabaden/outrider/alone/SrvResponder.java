@@ -61,7 +61,7 @@ record SrvResponder(List<DrawnBackend> backends, Ports ports) {
                                 .appendUnsignedShort(
                                         backend.servers().get(server).weight() * WEIGHT_UNIT)
                                 .appendUnsignedShort(ports.server())
-                                .appendBuffer(host(backend, server))));
+                                .appendBuffer(encode(backend.host(server)))));
     }
 
     private static Stream<Buffer> addressRecords(DrawnBackend backend) {
@@ -69,12 +69,8 @@ record SrvResponder(List<DrawnBackend> backends, Ports ports) {
             Buffer address = Buffer.buffer();
             Stream.of(backend.address(server).split("\\."))
                     .forEach(octet -> address.appendUnsignedByte(Short.parseShort(octet)));
-            return record(host(backend, server), A, address);
+            return record(encode(backend.host(server)), A, address);
         });
-    }
-
-    private static Buffer host(DrawnBackend backend, int server) {
-        return encode("s" + server + "." + backend.name() + ".example.test");
     }
 
     private static Buffer record(Buffer name, short type, Buffer data) {
