@@ -38,7 +38,8 @@ record Comparison(Path directory, int atOnce) {
     /** For a busy machine: a finding that depends on timing counts if a replay of its backend breaks the same rule. */
     List<Finding> confirmedFindings(List<Scenario> scenarios) {
         List<Finding> first = findings(scenarios);
-        if (first.isEmpty() || !first.stream().allMatch(finding -> finding.rule().dependsOnTiming())) {
+        if (first.isEmpty()
+                || !first.stream().allMatch(finding -> finding.rule().dependsOnTiming())) {
             return first;
         }
         List<Scenario> replays = first.stream()
