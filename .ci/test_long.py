@@ -108,6 +108,7 @@ class ResumedRuns(unittest.TestCase):
     def test_a_stopped_run_says_what_is_left_and_goes_on_there(self) -> None:
         self.write("LongB.waits")
         with self.start("damage") as run:
+            assert run.stdout is not None
             self.assertIn("waiting\n", run.stdout)
             os.killpg(run.pid, signal.SIGTERM)
             self.assertRegex(run.stdout.read(), "stopped.*2 of 3 steps are left: LongB LongC")
