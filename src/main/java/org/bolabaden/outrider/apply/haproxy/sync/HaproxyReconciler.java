@@ -283,7 +283,7 @@ final class HaproxyReconciler {
     }
 
     private void send(List<RuntimeApiCommand> todo, ActualState state) throws IOException {
-        removals.sending(todo, state, ticks.nanos());
+        removals.sending(todo, state, written, ticks.nanos());
         overrules.sending(todo, ticks.nanos());
         try {
             sender.send(todo, state);

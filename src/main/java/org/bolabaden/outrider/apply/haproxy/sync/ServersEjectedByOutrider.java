@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
@@ -34,33 +35,42 @@ final class ServersEjectedByOutrider {
     /**
      * The outage of a server that was up in HAProxy when Outrider took it out.
      *
+     * @param check HAProxy's check of it then, which the socket no longer shows once it is disabled
      * @param counted how many failures HAProxy had counted by then
      * @param failed whether HAProxy's check was seen to fail meanwhile
      */
-    private record Outage(long counted, long began, long ended, boolean planned, boolean failed) {
+    private record Outage(
+            Optional<HaproxyCheckTiming> check, long counted, long began, long ended, boolean planned, boolean failed) {
         Outage seen(boolean out, boolean failing, long now) {
-            return new Outage(counted, began, planned || out || failing ? now : ended, out, failed || failing);
+            return new Outage(check, counted, began, planned || out || failing ? now : ended, out, failed || failing);
         }
 
-        boolean isUnconfirmed(HaproxyCheckTiming check, boolean needed) {
+        boolean isUnconfirmed(HaproxyCheckTiming timing, boolean needed) {
             Duration length = Duration.ofNanos(ended - began);
-            Duration whole = length.plus(check.interval().orElse(Duration.ZERO).multipliedBy(counted));
+            Duration whole = length.plus(timing.interval().orElse(Duration.ZERO).multipliedBy(counted));
             if (needed) {
-                return !failed || whole.compareTo(check.longestFall().plus(LAG)) < 0;
+                return !failed || whole.compareTo(timing.longestFall().plus(LAG)) < 0;
             }
             boolean passedAllAlong = !failed && length.toNanos() > 2 * HaproxyPollSchedule.FULL_PASS;
-            return passedAllAlong || whole.compareTo(check.shortestFall()) < 0;
+            return passedAllAlong || whole.compareTo(timing.shortestFall()) < 0;
         }
     }
 
     /** Notes the servers that these commands take out. */
-    void sending(List<RuntimeApiCommand> commands, ActualState actual, long now) {
+    void sending(List<RuntimeApiCommand> commands, ActualState actual, HaproxyCheckTimings written, long now) {
         commands.stream()
                 .filter(command -> command instanceof RuntimeApiCommand.HealthDown)
                 .flatMap(command -> actual.server(command.server()).stream())
                 .filter(server -> server.operational() != 0)
                 .forEach(server -> outages.putIfAbsent(
-                        server.ref(), new Outage(counted(server.ref(), actual), now, now, true, false)));
+                        server.ref(),
+                        new Outage(
+                                written.of(server.ref(), actual),
+                                counted(server.ref(), actual),
+                                now,
+                                now,
+                                true,
+                                false)));
     }
 
     private static long counted(ServerRef server, ActualState actual) {
@@ -93,6 +103,15 @@ final class ServersEjectedByOutrider {
             boolean needed = pool.servers().stream().noneMatch(server -> serves(server, actual));
             for (DesiredState.Server server : pool.servers()) {
                 ServerRef ref = server.ref();
+                boolean paused = actual.server(ref)
+                        .filter(state -> !state.checkEnabled())
+                        .isPresent();
+                if (paused) {
+                    if (isHealthy(server) && wasUnconfirmed(ref)) {
+                        ended.add(ref);
+                    }
+                    continue;
+                }
                 boolean failing = outages.containsKey(ref) && fails(ref, actual);
                 Outage outage =
                         outages.computeIfPresent(ref, (_, known) -> known.seen(!isHealthy(server), failing, now));
@@ -111,6 +130,15 @@ final class ServersEjectedByOutrider {
             }
         }
         return ended;
+    }
+
+    /** A check that an operator disables freezes the state, which HAProxy alone may still have had up. No rise would end our mark then. */
+    private boolean wasUnconfirmed(ServerRef server) {
+        Outage outage = outages.get(server);
+        return outage != null
+                && outage.check
+                        .filter(check -> outage.isUnconfirmed(check, true))
+                        .isPresent();
     }
 
     private static boolean fails(ServerRef server, ActualState actual) {

@@ -143,6 +143,24 @@ class OperatorOverrulesTest {
     }
 
     @Test
+    void aCheckThatIsDisabledAfterItsFirstFailuresDoesNotFreezeOurMark() throws Exception {
+        TcpServer application = TcpServer.echo();
+        start("check inter 100ms fall 1000 port " + application.port());
+        pool.apply(failing());
+        application.close();
+        await().until(() ->
+                pool.haproxy.read().serverStats().get(one().ref()).checkStatus().contains("L4CON"));
+        pool.apply(failing());
+        pool.haproxy.byHand("disable health pool/one");
+        pool.apply(failing());
+        pool.skip(Duration.ofHours(1));
+
+        pool.apply(healthy());
+
+        assertThat(one()).returns(true, ServerState::serving).returns(false, ServerState::checkEnabled);
+    }
+
+    @Test
     void healthDownOfAServerWithoutACheckStays() throws IOException {
         start("");
         pool.haproxy.byHand("set server pool/one health down");
