@@ -43,12 +43,9 @@ record ExpectedRefusals(double background, double own, double moved, double rece
         return new ExpectedRefusals(background, Math.max(background, own), moved, received);
     }
 
-    /** Returns the logarithm of the odds that these responses come from a clearly higher share of refusals. */
-    double oddsOfMore(RefusalCounts counts) {
-        double usual = Math.clamp(share(), RAREST, 0.95);
-        double worse = usual + 0.005 + 0.1 * Math.sqrt(usual * (1 - usual));
-        return counts.refused() * Math.log(worse / usual)
-                + (counts.requests() - counts.refused()) * Math.log((1 - worse) / (1 - usual));
+    /** Returns the share of the receivers' responses that may be refusals. It is neither 0 nor 1. */
+    double usual() {
+        return Math.clamp(share(), RAREST, 0.95);
     }
 
     /** Returns the share of the pool's requests that are lost beyond the expected ones, if the receivers respond so. */

@@ -10,6 +10,11 @@ record RefusalCounts(double refused, double requests) {
                 (sample.answered() + sample.failed()));
     }
 
+    /** Counts the responses of 5xx alone, whose rise many 404s would hide. */
+    static RefusalCounts ofServerErrors(ServerTrafficSample sample) {
+        return new RefusalCounts((double) sample.failed(), (double) (sample.answered() + sample.failed()));
+    }
+
     RefusalCounts plus(RefusalCounts other) {
         return new RefusalCounts(refused + other.refused, requests + other.requests);
     }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -17,7 +18,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
  * the receiving servers' responses with the {@link ExpectedRefusals}, which the same clients would have got without the shift. So a
  * steady background of 404 undoes nothing, nor do refusals that are far fewer than the errors which they replace.
  *
- * <p>A cumulative sum (CUSUM) collects the evidence of more. The relieved servers then keep their load for a time that doubles with each
+ * <p>Once the {@link RefusalEvidence} suffices, the relieved servers keep their load for a time that doubles with each
  * vain try. That time ends early if clients fare as badly without the shift: then a scanner had caused the refusals, or the server has
  * become worse.
  */
@@ -26,23 +27,28 @@ final class RefusalGuard {
     private static final double WINDOW = 0.95;
     private static final double BASELINE_SECONDS = 40;
     private static final double BASELINE_REQUESTS = 300;
-    // The logarithm of the odds against chance. One window gives half of it at most, so a short burst undoes nothing.
-    private static final double CERTAINTY = 12;
-    // Few requests give chance few tries, and would take minutes to bring that much evidence.
-    private static final double LEAST_CERTAINTY = 7;
+    // The errors that a shift has caused take this long to leave the other rules' memories.
+    private static final double AFTERMATH = 10;
     private static final double RISEN_REQUESTS = 40;
     // A shift is tried again if clients get this part of its added refusals without it too.
     private static final double NO_BETTER = 0.75;
 
     private final Map<BackendId, ServerRefusalHistory> servers = new HashMap<>();
+    private final Function<ServerTrafficSample, RefusalCounts> counter;
     private double now;
     private double windowBegan;
     private double settledAt;
-    private double evidence;
+    private double undoneAt = -AFTERMATH;
+    private RefusalEvidence evidence = new RefusalEvidence();
     private RefusalCounts risen = RefusalCounts.NONE;
     // What the last undone shift was held against, and the share of all requests that it had cost.
     private ExpectedRefusals missed = ExpectedRefusals.NONE;
     private double added;
+
+    /** Creates a guard against the refusals that this function counts. */
+    RefusalGuard(Function<ServerTrafficSample, RefusalCounts> counter) {
+        this.counter = counter;
+    }
 
     /** Takes what has happened since the last step, and returns why each server must keep its load. */
     Map<BackendId, String> step(List<ServerTrafficSample> members, LoadShift shift, double elapsed) {
@@ -53,7 +59,7 @@ final class RefusalGuard {
         for (ServerTrafficSample member : members) {
             ServerRefusalHistory server = servers.computeIfAbsent(member.id(), _ -> new ServerRefusalHistory());
             if (!shift.countedTogether() || !shift.relieved().contains(member.id())) {
-                server.add(RefusalCounts.of(member), member.unanswered());
+                server.add(counter.apply(member), member.unanswered());
             }
         }
         if (now - windowBegan >= WINDOW) {
@@ -64,6 +70,15 @@ final class RefusalGuard {
         Map<BackendId, String> kept = new HashMap<>();
         servers.forEach((id, server) -> server.kept().ifPresent(why -> kept.put(id, why)));
         return kept;
+    }
+
+    /** Returns true if the server's errors may come from a shift of load. Blaming it for them would overload the next server. */
+    boolean excuses(BackendId id) {
+        ServerRefusalHistory server = servers.get(id);
+        return server != null
+                && !server.isRelieved()
+                && !server.isBroken()
+                && (evidence.isGrowing() || now < undoneAt + AFTERMATH);
     }
 
     private void judgeWindow(LoadShift shift) {
@@ -80,7 +95,7 @@ final class RefusalGuard {
             weigh(relieved, those(server -> !server.isRelieved()), shift.delay());
             return;
         }
-        evidence = 0;
+        evidence = new RefusalEvidence();
         // During a wait, the refusals may be those of another proxy's try.
         if (kept.isEmpty()) {
             learn();
@@ -99,14 +114,14 @@ final class RefusalGuard {
             return;
         }
         ExpectedRefusals expected = ExpectedRefusals.of(relieved, receivers);
-        risen = evidence == 0 ? received : risen.followedBy(received, RISEN_REQUESTS);
-        evidence = Math.max(0, evidence + Math.clamp(expected.oddsOfMore(received), -CERTAINTY / 4, CERTAINTY / 2));
-        if (evidence >= Math.min(CERTAINTY, LEAST_CERTAINTY + Math.log(received.requests()))) {
+        risen = evidence.isGrowing() ? risen.followedBy(received, RISEN_REQUESTS) : received;
+        if (evidence.proves(received, expected.usual())) {
             relieved.forEach(server -> server.keep(risen.share(), now));
             missed = expected;
             added = expected.addedBy(risen);
             settledAt = now + WINDOW / 2 + 2 * delay;
-            evidence = 0;
+            undoneAt = now;
+            evidence = new RefusalEvidence();
         }
     }
 

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.support.time.Backoff;
 
 /** What the {@link RefusalGuard} remembers of one server. All times are seconds on the guard's clock. */
 final class ServerRefusalHistory {
-    private static final Backoff WAITS = new Backoff(Duration.ofSeconds(30), Duration.ofMinutes(16));
+    private static final Backoff WAITS = new Backoff(Duration.ofMinutes(1), Duration.ofMinutes(16));
     // If no shift was undone for so long after a wait, the next wait is the shortest again.
     private static final double FORGIVEN_AFTER = 600;
     private static final double RECENT_REQUESTS = 20;
@@ -109,7 +109,11 @@ final class ServerRefusalHistory {
 
     /** Returns true if the server has lost its load, and no client would gain by going back to it. */
     boolean isWrittenOff() {
-        return relieved && (failsNearlyAll() || streak >= BROKEN_STREAK);
+        return relieved && isBroken();
+    }
+
+    boolean isBroken() {
+        return failsNearlyAll() || streak >= BROKEN_STREAK;
     }
 
     RefusalCounts window() {

@@ -52,6 +52,8 @@ public final class WeightController {
     private static final double MAX_TRICKLE = 0.25;
     // Errors are often quick. So the time of a server that gives this much more of them than another is no yardstick.
     private static final double MORE_ERRORS = 0.25;
+    // Fewer errors cost a server no weight.
+    private static final double NOTABLE_ERRORS = 0.03;
     // As a peer, a server counts with at most UNTYPICAL times the time at this quantile of the pool.
     private static final double FASTER_SIDE = 0.39;
     private static final double UNTYPICAL = 1.25;
@@ -66,7 +68,8 @@ public final class WeightController {
 
     private final Map<BackendId, ServerWeightState> servers = new HashMap<>();
     private final SpilloverController preference = new SpilloverController();
-    private final RefusalGuard refusals = new RefusalGuard();
+    private final List<RefusalGuard> guards =
+            List.of(new RefusalGuard(RefusalCounts::of), new RefusalGuard(RefusalCounts::ofServerErrors));
     private final BaselineLatency normalLatency = new BaselineLatency();
     private final Ewma rate = new Ewma();
     private final Ewma elsewhere = new Ewma();
@@ -101,7 +104,7 @@ public final class WeightController {
         double lag = Math.max(elapsed, delay.toNanos() / 1e9);
         record(members, elapsed);
         Map<BackendId, String> kept =
-                refusals.step(members, LoadShift.of(shares, members, ejected, queue.spread(), lag), elapsed);
+                kept(members, LoadShift.of(shares, members, ejected, queue.spread(), lag), elapsed);
         List<ServerTrafficSample> locals =
                 members.stream().filter(ServerTrafficSample::preferred).toList();
         boolean prefers = !locals.isEmpty() && locals.size() < members.size();
@@ -121,6 +124,20 @@ public final class WeightController {
         }
         shares = new PoolWeightAdjustments(lowered, localShares, overload(members, elapsed), kept);
         return shares;
+    }
+
+    /** Returns why each server must keep its load. */
+    private Map<BackendId, String> kept(List<ServerTrafficSample> members, LoadShift shift, double elapsed) {
+        Map<BackendId, String> kept = new HashMap<>();
+        guards.forEach(guard -> guard.step(members, shift, elapsed).forEach(kept::putIfAbsent));
+        members.stream()
+                .filter(member -> member.suspicion().isPresent()
+                        || server(member).errors().rate() > NOTABLE_ERRORS)
+                .map(ServerTrafficSample::id)
+                .filter(id -> guards.stream().anyMatch(guard -> guard.excuses(id)))
+                .forEach(id -> kept.putIfAbsent(
+                        id, "it keeps its load for now, because its errors may come from the load that it has gained"));
+        return kept;
     }
 
     private Map<BackendId, ReducedWeight> lend(List<ServerTrafficSample> members, boolean together, double elapsed) {

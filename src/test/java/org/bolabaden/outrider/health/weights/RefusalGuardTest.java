@@ -89,7 +89,7 @@ class RefusalGuardTest {
         assertThat(reasons)
                 .allMatch(reason -> reason.matches(".*the other servers answered \\d+% of their requests with 4xx.*"))
                 .map(reason -> reason.replaceAll(".* up to (\\d+) s.*", "$1"))
-                .containsExactly("30", "60", "120", "240", "480");
+                .containsExactly("60", "120", "240", "480");
     }
 
     @ParameterizedTest
@@ -112,7 +112,7 @@ class RefusalGuardTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"600, 3, 0.9", "600, 60, 0.95", "60, 10, 0.7", "20, 3, 0.3"})
+    @CsvSource({"600, 3, 0.85", "600, 60, 0.95", "60, 10, 0.7", "20, 3, 0.3"})
     void aScannersBurstsOnlyInterruptTheShift(int every, int lasting, double inForce) {
         DoubleUnaryOperator bursts = time -> time > 100 && (time - 100) % every < lasting ? 0.4 : 0;
 

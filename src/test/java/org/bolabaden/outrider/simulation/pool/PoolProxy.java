@@ -24,6 +24,9 @@ final class PoolProxy {
     ToIntFunction<ServerPlan> weight = server -> server.weight().value();
     int requests;
     int failed;
+    int refused;
+    // The share of the requests that get 404 at any server.
+    double missingShare;
     private double seconds;
 
     PoolProxy(PoolClock clock, Map<BackendId, PoolServer> servers) {
@@ -66,14 +69,21 @@ final class PoolProxy {
         PoolServer server = servers.get(id);
         if (!server.admits(clock.now())) {
             failed++;
-            counts.merge(id, new ResponseCounts(1, 0, 0, 0, new ResponseTimes(1, 1, 0, 0)), ResponseCounts::plus);
+            refused++;
+            int error = server.refusalStatus >= 500 ? 1 : 0;
+            counts.merge(
+                    id,
+                    new ResponseCounts(1 - error, error, 0, 0, new ResponseTimes(1, 1 - error, 0, 0)),
+                    ResponseCounts::plus);
             return;
         }
         double took = Math.min(TIMEOUT, server.respond(clock.now(), cost, TIMEOUT));
         int bad = took == TIMEOUT || luck < server.errorShare ? 1 : 0;
         failed += bad;
         seconds += (1 - bad) * took;
-        ResponseTimes times = took == TIMEOUT ? ResponseTimes.NONE : new ResponseTimes(1, 0, took, 0);
+        ResponseTimes times = took == TIMEOUT
+                ? ResponseTimes.NONE
+                : new ResponseTimes(1, bad == 0 && 1 - luck < missingShare ? 1 : 0, took, 0);
         counts.merge(id, new ResponseCounts(0, 0, 0, 1), ResponseCounts::plus);
         clock.in(took, () -> counts.merge(id, new ResponseCounts(1 - bad, bad, 0, -1, times), ResponseCounts::plus));
     }

@@ -17,8 +17,10 @@ final class PoolServer {
     double errorShare;
     double distance;
     double coldUntil;
-    // It answers requests beyond so many a second with 429, at once.
+    // It answers requests beyond so many a second with that status, at once.
     double rateLimit = Double.MAX_VALUE;
+    int refusalStatus = 429;
+    double burstSeconds = 1;
     boolean refuses;
     boolean hangs;
     boolean failsChecks;
@@ -33,7 +35,7 @@ final class PoolServer {
     boolean admits(double now) {
         bucket = Math.max(0, bucket - (now - admittedAt) * rateLimit);
         admittedAt = now;
-        boolean admitted = bucket < rateLimit;
+        boolean admitted = bucket < burstSeconds * rateLimit;
         bucket += admitted ? 1 : 0;
         return admitted;
     }

@@ -1,0 +1,49 @@
+package org.bolabaden.outrider.health.weights;
+
+/**
+ * Cumulative sums (CUSUM) of the evidence that a shift of load has raised the receivers' refusals. Each is a logarithm of the odds against
+ * chance.
+ *
+ * <p>One sum looks for a slight rise, which shows soon where refusals are rare. Among many 404s it would take many seconds, so the other
+ * looks for a steep rise. A limit is mostly met as the shift begins, so that sum needs less certainty then. It pays for this by undoing
+ * some harmless shifts in a pool with many 4xx.
+ */
+final class RefusalEvidence {
+    private static final double CERTAINTY = 12;
+    // Few requests give chance few tries, and would take minutes to bring that much evidence.
+    private static final double LEAST_CERTAINTY = 7;
+    private static final double EARLY_CERTAINTY = 2.5;
+    private static final double EARLY_REQUESTS = 200;
+    private static final double STEEP_RISE = 0.12;
+    // A few 404s in a row are no steep rise, however rare they have been.
+    private static final double LEAST_USUAL = 0.06;
+
+    private double slight;
+    private double steep;
+    private double requests;
+
+    /** Weighs one window of responses, and returns true if chance no longer explains them. One window never suffices. */
+    boolean proves(RefusalCounts window, double expectedShare) {
+        requests += window.requests();
+        double rise = 0.005 + 0.1 * Math.sqrt(expectedShare * (1 - expectedShare));
+        slight = add(slight, odds(window, expectedShare, rise), CERTAINTY, 0.5);
+        double early = Math.min(CERTAINTY, EARLY_CERTAINTY + 3 * Math.log1p(requests / EARLY_REQUESTS));
+        double usual = Math.max(LEAST_USUAL, expectedShare);
+        steep = add(steep, odds(window, usual, STEEP_RISE * (1 - usual)), early, 0.7);
+        return steep >= early || slight >= Math.min(CERTAINTY, LEAST_CERTAINTY + Math.log(window.requests()));
+    }
+
+    private static double add(double sum, double odds, double certainty, double maxPart) {
+        return Math.max(0, sum + Math.clamp(odds, -certainty / 4, maxPart * certainty));
+    }
+
+    private static double odds(RefusalCounts counts, double usual, double rise) {
+        return counts.refused() * Math.log1p(rise / usual)
+                + (counts.requests() - counts.refused()) * Math.log1p(-rise / (1 - usual));
+    }
+
+    /** Returns true if the latest responses have had more refusals than expected. */
+    boolean isGrowing() {
+        return slight > 0 || steep > 0;
+    }
+}
