@@ -24,9 +24,10 @@ enum Allowed {
                     && history.requests(at - 100, at)
                             .anyMatch(request -> request.brokenPage() || request.ours() == Outcome.FAILED)
                     && history.events(server)
-                            .anyMatch(event -> event.path("reason").asText().startsWith("on trial")
-                                    && history.round.timeOf(event) <= at + 1
-                                    && history.round.timeOf(event) > at - 45);
+                            .anyMatch(event ->
+                                    event.path("reason").asText().matches("on trial.*|\\d+% of its requests fail.*")
+                                            && history.round.timeOf(event) <= at + 1
+                                            && history.round.timeOf(event) > at - 45);
         }
     },
     WEIGHTS_OUTLAST_A_KILL("the weights of a killed Outrider stay until it starts again") {
