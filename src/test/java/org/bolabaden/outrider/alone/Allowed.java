@@ -79,7 +79,7 @@ enum Allowed {
         @Override
         boolean applies(History history, int server, double at) {
             Scenario scenario = history.round.scenario;
-            return scenario.mode() == Scenario.Mode.FOLLOW
+            return scenario.mode() != Scenario.Mode.OBSERVE
                     && history.backend.check().form() == CheckForm.NONE
                     && history.round
                             .kill

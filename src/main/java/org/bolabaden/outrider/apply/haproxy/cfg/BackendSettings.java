@@ -45,9 +45,7 @@ public record BackendSettings(
     public static Map<String, BackendSettings> byBackend(String text, boolean changed) {
         List<ProxySection> sections = ProxySection.of(text, false);
         Map<String, String> counted = counted(sections);
-        // A condition may choose between two sections of defaults.
-        boolean complete = !changed
-                && sections.stream().allMatch(section -> section.all(".if").isEmpty());
+        boolean complete = !changed && !hasConditionalDefaults(sections);
         Map<String, List<Line>> lines = new HashMap<>();
         sections.stream()
                 .filter(ProxySection::isBackend)
@@ -56,6 +54,18 @@ public record BackendSettings(
         Map<String, BackendSettings> backends = new HashMap<>();
         lines.forEach((name, own) -> backends.put(name, of(own, Optional.ofNullable(counted.get(name)), complete)));
         return backends;
+    }
+
+    /** Of two sections of defaults between which a condition chooses, only the later one is seen. */
+    private static boolean hasConditionalDefaults(List<ProxySection> sections) {
+        long open = 0;
+        for (ProxySection section : sections) {
+            if (open > 0 && section.kind().equals("defaults")) {
+                return true;
+            }
+            open += section.conditionsOpened();
+        }
+        return false;
     }
 
     private static Map<String, String> counted(List<ProxySection> sections) {

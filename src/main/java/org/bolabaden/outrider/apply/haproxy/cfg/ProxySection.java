@@ -122,6 +122,14 @@ public record ProxySection(String kind, String name, int number, List<Line> line
         return line.number < number;
     }
 
+    /** Returns how many more {@code .if} than {@code .endif} the section's own lines have. */
+    long conditionsOpened() {
+        return lines.stream()
+                .filter(line -> !isInherited(line))
+                .mapToLong(line -> line.word(0).equals(".if") ? 1 : line.word(0).equals(".endif") ? -1 : 0)
+                .sum();
+    }
+
     public boolean isFrontend() {
         return kind.equals("frontend") || kind.equals("listen");
     }

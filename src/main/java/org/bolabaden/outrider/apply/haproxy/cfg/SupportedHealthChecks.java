@@ -61,15 +61,9 @@ public final class SupportedHealthChecks {
             if (openConditions == 0 && section.isBackend()) {
                 check(section, starts).ifPresent(check -> checks.put(section.name(), check));
             }
-            openConditions += count(section, ".if") - count(section, ".endif");
+            openConditions += section.conditionsOpened();
         }
         return checks;
-    }
-
-    private static long count(ProxySection section, String keyword) {
-        return section.all(keyword).stream()
-                .filter(line -> !section.isInherited(line))
-                .count();
     }
 
     private static Optional<ProxySection> check(ProxySection backend, NavigableSet<Integer> starts) {

@@ -21,7 +21,7 @@ public record AllowedActions(List<ActionLimit> limits, ActionChoices choices) {
     /** The result if services.yaml says which server gets the clients, as by a Sentinel. That leaves no choice to limit. */
     static final AllowedActions BY_ROLE = new AllowedActions(
             List.of(new ActionLimit(ActionLimit.Kind.INCOMPARABLE, "services.yaml chooses its servers by their role")),
-            ActionChoices.NONE);
+            new ActionChoices(Map.of(BackendAction.MARK_DOWN, true)));
 
     private static final String SWITCHED_OFF = "'actions' in services.yaml says so";
 

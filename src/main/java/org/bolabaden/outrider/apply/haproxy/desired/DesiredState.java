@@ -237,18 +237,18 @@ public record DesiredState(List<Pool> pools) {
             HandWrittenBackendWeightPolicy written = new HandWrittenBackendWeightPolicy(
                     List.copyOf(found.values()),
                     service.options().shared(),
-                    whole != null
-                            && ActionPolicy.spreads(whole.algorithm())
-                            && actions.map(AllowedActions::takesConfiguredWeights)
-                                    .orElse(true),
+                    actions.map(AllowedActions::takesConfiguredWeights).orElse(true),
+                    whole != null && ActionPolicy.spreads(whole.algorithm()),
                     all.stream()
                             .collect(Collectors.partitioningBy(server -> backups.test(server.ref())))
                             .values(),
                     foreignWeights);
+            boolean backupIsNext = backupIsNext(servers, all);
             return new Pool(
                     servers.stream()
                             .map(server -> asWritten(server, found.get(server.ref()), written, service.exclusive()))
-                            .map(server -> actions.map(allowed -> limited(server, found.get(server.ref()), allowed))
+                            .map(server -> actions.map(
+                                            allowed -> limited(server, found.get(server.ref()), allowed, backupIsNext))
                                     .orElse(server))
                             .toList(),
                     leftOver,
@@ -261,12 +261,31 @@ public record DesiredState(List<Pool> pools) {
                     actions);
         }
 
-        /** Leaves a removal to HAProxy's own check unless the backend allows it. The plan may be older than the limit. */
-        private static Server limited(Server server, @Nullable Found found, AllowedActions actions) {
-            boolean ejected = found != null && found.plan().isEjected();
-            return server.ready() || actions.allows(ejected ? BackendAction.EJECT : BackendAction.MARK_DOWN)
-                    ? server
-                    : server.leftToHaproxy();
+        /** Returns true if the plan would leave a backend's clients to its {@code backup}. */
+        private boolean backupIsNext(List<Server> planned, List<ServerState> all) {
+            if (all.stream().map(ServerState::ref).noneMatch(backups)) {
+                return false;
+            }
+            Set<ServerRef> out = planned.stream()
+                    .filter(server -> !server.ready())
+                    .map(Server::ref)
+                    .collect(Collectors.toSet());
+            return all.stream()
+                    .noneMatch(
+                            server -> server.serving() && !backups.test(server.ref()) && !out.contains(server.ref()));
+        }
+
+        /**
+         * Leaves a removal to HAProxy's own check unless the backend allows it. The plan may be older than the limit. The last active
+         * servers are always HAProxy's to take out, since its retries hide a restart that a backup would answer with an apology.
+         */
+        private static Server limited(
+                Server server, @Nullable Found found, AllowedActions actions, boolean backupIsNext) {
+            BackendAction removal =
+                    found != null && found.plan().isEjected() ? BackendAction.EJECT : BackendAction.MARK_DOWN;
+            boolean allowed = actions.allows(removal)
+                    && (!backupIsNext || actions.choices().optsIn(removal));
+            return server.ready() || allowed ? server : server.leftToHaproxy();
         }
 
         /** Returns the service's servers that exist in HAProxy, in the plan's order. */

@@ -51,27 +51,29 @@ final class HandWrittenBackendWeightPolicy {
      *
      * @param servers the plan's servers that exist in HAProxy
      * @param shared true if the plan prefers no local server
-     * @param spreads whether Outrider may move the backend's clients by weights
+     * @param allowed whether Outrider may set other weights than the file's
+     * @param spreads whether the algorithm spreads clients by weight alone
      * @param pools all of the backend's servers: the active ones, and the backups
      * @param foreign the servers whose weights an operator or an agent has set
      */
     HandWrittenBackendWeightPolicy(
             List<Found> servers,
             boolean shared,
+            boolean allowed,
             boolean spreads,
             Collection<List<ServerState>> pools,
             Set<ServerRef> foreign) {
         this.servers = servers;
-        this.spreads = spreads;
+        this.spreads = allowed && spreads;
         this.localFirst = !shared && mayPrefer();
-        this.registryTells = registryTells();
+        this.registryTells = allowed && registryTells();
         Map<ServerRef, Percent> shares = new HashMap<>();
         pools.forEach(pool -> pool.forEach(server -> weights.put(server.ref(), new Weight(server.initialWeight()))));
         for (Found server : servers) {
             weights.put(server.state().ref(), full(server));
             server.plan()
                     .share()
-                    .filter(_ -> spreads && !standsBy(server))
+                    .filter(_ -> this.spreads && !standsBy(server))
                     .ifPresent(share -> shares.put(server.state().ref(), share.percent()));
         }
         pools.forEach(pool -> scale(pool, shares, foreign));

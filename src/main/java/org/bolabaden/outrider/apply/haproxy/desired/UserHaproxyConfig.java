@@ -53,7 +53,7 @@ public record UserHaproxyConfig(
     }
 
     /** Returns true if HAProxy's resolvers may set the server's address. Only the server's own line can rule that out. */
-    boolean mayResolve(ServerState server) {
+    public boolean mayResolve(ServerState server) {
         BackendServerLines written = backends.get(server.ref().backend());
         boolean fixed = written != null
                 && written.servers().stream()

@@ -55,7 +55,7 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints limits, boolean 
         return exclusive && now.disabledInFile();
     }
 
-    /** A mark that Outrider has no record of is the operator's, unless the record is lost and the server is listed. */
+    /** A mark that Outrider has no record of is the operator's, unless an earlier release may have left it. */
     private boolean keepsOperatorsMark(Server server) {
         return !exclusive && (server.followed() || !limits.touched().mayHaveMarked(server.ref()));
     }

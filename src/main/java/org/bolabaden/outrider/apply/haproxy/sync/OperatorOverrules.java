@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.apply.haproxy.sync;
 
-import java.net.InetAddress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,11 +10,13 @@ import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
+import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 
@@ -51,14 +52,17 @@ final class OperatorOverrules {
     /** The phase of a server that the plan wants out, and when it was last found so or began. */
     private record Seen(Phase phase, long at) {}
 
-    private record Place(Optional<InetAddress> address, int port, Optional<String> checkAddress, int checkPort) {
-        static Place of(ServerState server) {
-            // A resolver changes the address of a server that has a host name.
+    /** Where a server and its check go, and the backend of services.yaml that it stands for. */
+    private record Place(BackendId listed, List<Object> endpoints) {
+        static Place of(DesiredState.Server server, ServerState now, UserHaproxyConfig files) {
             return new Place(
-                    server.address().filter(_ -> server.fqdn().isEmpty()),
-                    server.port(),
-                    server.checkAddress(),
-                    server.checkPort());
+                    server.backend(),
+                    List.of(
+                            now.address().filter(_ -> !files.mayResolve(now)),
+                            now.fqdn(),
+                            now.port(),
+                            now.checkAddress(),
+                            now.checkPort()));
         }
     }
 
@@ -77,7 +81,7 @@ final class OperatorOverrules {
                 .flatMap(pool -> pool.servers().stream())
                 .filter(server -> !ours.isRendered(server.ref()))
                 .forEach(server -> actual.server(server.ref()).ifPresent(state -> {
-                    followPlace(server, state);
+                    followPlace(server, state, ours.userFiles());
                     if (!server.ready() && ours.of(server.ref()).admin() == Admin.READY) {
                         seen(server, state, actual, timings, now).ifPresent(seen -> next.put(server.ref(), seen));
                     }
@@ -87,12 +91,13 @@ final class OperatorOverrules {
         return !before.equals(overruled());
     }
 
-    private void followPlace(DesiredState.Server server, ServerState now) {
+    private void followPlace(DesiredState.Server server, ServerState now, UserHaproxyConfig files) {
         if (server.followed() || now.fromSrvRecord()) {
             return;
         }
-        Place place = Place.of(now);
-        if (places.computeIfAbsent(now.ref(), _ -> place).equals(place)) {
+        Place place = Place.of(server, now, files);
+        Place first = places.merge(now.ref(), place, (known, _) -> known.listed.equals(place.listed) ? known : place);
+        if (first.equals(place)) {
             moved.remove(now.ref());
         } else {
             moved.add(now.ref());
@@ -167,17 +172,18 @@ final class OperatorOverrules {
     /** Returns what the operator has done to each server whose whole backend is to be left alone. */
     Map<ServerRef, String> overruled() {
         Map<ServerRef, String> all = new HashMap<>();
-        readmittedAt.keySet().forEach(server -> all.put(server, "has set the ejected " + server + " up"));
+        readmittedAt
+                .keySet()
+                .forEach(server -> all.put(server, "has set the ejected " + server + " up in the last ten minutes"));
         moved.forEach(server -> all.put(server, "has given " + server + " another address or port"));
         return all;
     }
 
-    /** Forgets everything, since a reload has undone the operator's commands too. */
+    /** Forgets the commands that a reload undoes. A new address may come back from a {@code server-state-file}. */
     void forget() {
         unwanted = Map.of();
         markedDownAt.clear();
         readmittedAt.clear();
-        places.clear();
-        moved.clear();
+        places.keySet().retainAll(moved);
     }
 }

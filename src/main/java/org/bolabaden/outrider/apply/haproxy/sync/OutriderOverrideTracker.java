@@ -29,7 +29,8 @@ final class OutriderOverrideTracker {
     private final Map<ServerRef, OutriderServerOverride> changes = new HashMap<>();
     // The servers in maintenance at a start without a record. Earlier releases kept replicas there, and saved nothing.
     private final Set<ServerRef> unexplained = new HashSet<>();
-    // The servers that were marked down at a start without a record. Earlier releases paused their checks for that.
+    // The servers that were marked down at an upgrade. Earlier releases paused their checks for that, and saved
+    // nothing.
     private final Set<ServerRef> unexplainedMarks = new HashSet<>();
     private UserHaproxyConfig userFiles = UserHaproxyConfig.NONE;
 
@@ -77,11 +78,6 @@ final class OutriderOverrideTracker {
 
     /** Takes over the record of the previous process, at the first reading of HAProxy. */
     void restore(Optional<Map<ServerRef, OutriderServerOverride>> saved, ActualState found) {
-        if (saved.isEmpty()) {
-            found.servers().values().stream()
-                    .filter(ServerState::markedDown)
-                    .forEach(server -> unexplainedMarks.add(server.ref()));
-        }
         saved.ifPresentOrElse(
                 changes::putAll,
                 () -> found.servers().values().stream()
@@ -184,6 +180,9 @@ final class OutriderOverrideTracker {
 
     /** Takes over the states and weights in the user's backends that an earlier release ruled because of their servers' names. */
     void inheritByNames(ActualState actual) {
+        actual.servers().values().stream()
+                .filter(ServerState::markedDown)
+                .forEach(server -> unexplainedMarks.add(server.ref()));
         actual.byBackend().forEach((backend, servers) -> {
             if (userFiles.has(backend)) {
                 servers.stream()

@@ -76,12 +76,15 @@ class BackendSettingsTest {
     }
 
     @Test
-    void settingsAreIncompleteWithoutTheirDefaultsBesideAConditionOrAfterAnEdit() {
+    void settingsAreIncompleteWithoutCertainDefaultsOrAfterAnEdit() {
         assertThat(with("balance random(2)"))
                 .returns(true, BackendSettings::complete)
                 .returns(Optional.of("random"), BackendSettings::balance);
         assertThat(web("backend web\n").complete()).isFalse();
-        assertThat(with(".if defined(A)\n.endif").complete()).isFalse();
+        assertThat(with(".if defined(A)\n.endif").complete()).isTrue();
+        assertThat(web(".if defined(A)\ndefaults\n.else\ndefaults\n.endif\nbackend web\n")
+                        .complete())
+                .isFalse();
         assertThat(BackendSettings.byBackend("defaults\nbackend web\n", true)
                         .get("web")
                         .complete())

@@ -93,7 +93,8 @@ class OperatorOverrulesTest {
         pool.apply(healthy());
         pool.apply(ejecting());
         assertThat(one().serving()).isTrue();
-        assertThat(pool.actions()).isEqualTo("only watched, because an operator has set the ejected pool/one up");
+        assertThat(pool.actions())
+                .isEqualTo("only watched, because an operator has set the ejected pool/one up in the last ten minutes");
 
         pool.skip(Duration.ofMinutes(11));
         pool.apply(ejecting());
@@ -166,8 +167,35 @@ class OperatorOverrulesTest {
         pool.haproxy.byHand("set server pool/one health down");
 
         pool.apply(healthy());
+        pool.kill();
+        pool.start("another-state");
+        pool.apply(healthy());
 
         assertThat(one().serving()).isFalse();
+    }
+
+    @Test
+    void theLastActiveServerIsLeftToHaproxyWhileABackupWaits() throws IOException {
+        start(CHECKED, "server sorry 127.0.0.1:3 backup");
+        pool.apply(failing().ready(HOST, 3));
+
+        pool.apply(Plans.service("pool").maint(HOST, 1).maint(HOST, 2).ready(HOST, 3));
+
+        assertThat(one().serving()).isFalse();
+        assertThat(pool.haproxy.server("pool", "two").serving()).isTrue();
+    }
+
+    @Test
+    void aNewPortHoldsAfterAReloadThatRestoresIt() throws Exception {
+        start(CHECKED);
+        pool.haproxy.byHand("set server pool/one check-port 7");
+        pool.apply(healthy());
+        pool.saveStates();
+        pool.reload();
+
+        pool.apply(failing());
+
+        assertThat(one().serving()).isTrue();
     }
 
     @Test
