@@ -44,7 +44,10 @@ public interface BackendsReceivingTraffic {
         }
 
         private boolean isLeftIn(ServerPlan server) {
-            return server.admin() == ServerPlan.Admin.MAINT && server.handling().leftToHaproxy() && serving(server);
+            return server.admin() == ServerPlan.Admin.MAINT
+                    && (server.handling().leftToHaproxy()
+                            || server.backend().followed().isPresent())
+                    && serving(server);
         }
 
         /** Returns why the server has its plan. A dry run tells the plan as something that Outrider would do. */

@@ -69,7 +69,9 @@ record ServerPlanFactory(ServerStateRuleInput server, ServerStateRule rule) {
 
     private String finding() {
         return server.word() + ": " + server.evidence()
-                + (server.isOnlyWatched() ? "; Outrider leaves it to HAProxy to take it out" : "");
+                + (server.isOnlyWatched()
+                        ? "; Outrider does not take it out, so it has clients for as long as HAProxy keeps it"
+                        : "");
     }
 
     private String place() {

@@ -179,7 +179,7 @@ class AllowedActionsIT {
         assertThat(servers("database").getFirst().serving()).isTrue();
         assertThat(Artefact.runIn(sidecar.directory(), "explain", "database").out())
                 .contains("only watched, because clients would move to the 'backup' two")
-                .containsPattern("→ .* ready +weight +1 .*Outrider leaves it to HAProxy to take it out");
+                .containsPattern("→ .* ready +weight +1 .*Outrider does not take it out");
     }
 
     @Test

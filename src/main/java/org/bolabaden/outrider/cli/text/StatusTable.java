@@ -96,6 +96,11 @@ public final class StatusTable {
         if (handWritten.size() > max) {
             terminal.say(terminal.faint("  and " + (handWritten.size() - max) + " more in 'outrider status --all'"));
         }
+        if (handWritten.getFirst().actions().orElseThrow().allowed().isEmpty()) {
+            terminal.say(
+                    terminal.faint(
+                            "  To opt in, write 'actions: {mark_down: on, weights: on, eject: on}' for the backend in services.yaml."));
+        }
     }
 
     /** Prints the notes of the overview, which stand apart from the verdict. */

@@ -77,11 +77,10 @@ record OutlierReport(
                         .reason("its check passes, but " + is.get(backend))));
         ejections
                 .ended()
-                .forEach(
-                        backend -> events.add(
-                                about(backend, Event.info("backend_readmitted"))
-                                        .reason(
-                                                "its ejection has ended: it no longer fails more than the other copies, or they refuse its load")));
+                .forEach(backend -> events.add(about(backend, Event.info("backend_readmitted"))
+                        .reason(
+                                "its ejection has ended: it no longer fails more than the other copies, they refuse its load,"
+                                        + " or its backend no longer allows an ejection")));
         return events;
     }
 

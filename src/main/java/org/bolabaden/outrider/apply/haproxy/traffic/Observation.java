@@ -42,12 +42,14 @@ public record Observation(
         Optional<LoweredWeight> weights,
         Optional<Long> othersRequests)
         implements SkipIfInvalidRecord {
-    static final String HAPROXY_WAS_FIRST = "HAProxy was first";
+    // Earlier releases stored this text, which is untrue of a backend that is only watched.
+    private static final String HAPROXY_WAS_FIRST = "HAProxy was first";
+    private static final String BY_HAPROXY = "HAProxy took it out, and Outrider would not have done so sooner";
     static final String LATENCY = "latency ";
 
     /** Finds the action of an entry that an earlier release has stored without one. */
     public Observation {
-        if (action.isEmpty() && !why.equals(HAPROXY_WAS_FIRST)) {
+        if (action.isEmpty() && !why.equals(HAPROXY_WAS_FIRST) && !why.equals(BY_HAPROXY)) {
             action = Optional.of(
                     kind == Finding.SLOW
                             ? WithheldAction.WEIGHTS
@@ -68,7 +70,7 @@ public record Observation(
                 0,
                 Optional.empty(),
                 Optional.empty(),
-                HAPROXY_WAS_FIRST,
+                BY_HAPROXY,
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
