@@ -124,7 +124,8 @@ class BrokenHaproxySocketIT {
             runtime.becomes(manner);
             awaitAnother("haproxy_down", downs);
             await().atMost(Sidecar.PATIENCE).until(() -> ready() == 503);
-            await().atMost(Sidecar.PATIENCE).until(() -> runtime.met() > 5);
+            // A socket that owes an answer gets only one further connection in ten seconds.
+            await().atMost(Sidecar.PATIENCE).until(() -> runtime.met() > 1);
             two.kill();
             awaitAnother("backend_down", failures);
             assertThat(sidecar.get("/health/live").status()).isEqualTo(200);

@@ -96,14 +96,18 @@ class ResilienceIT {
     }
 
     @Test
-    void aStateSetByHandAgainstThePlanIsCorrectedAndCounted() {
+    void aDrainThatIsEndedOnTheSocketIsSetAgainAndCounted() throws Exception {
         run(false);
+        sidecar.drain("site/" + dead.endpoint());
+        await().atMost(Sidecar.PATIENCE)
+                .until(() -> haproxy.server("site", "dead").draining());
 
-        haproxy.byHand("set server site/dead health up");
+        haproxy.byHand("set server site/dead state ready");
 
         sidecar.awaitEvent(
                 "haproxy_drift", event -> event.path("backend").asText().equals(dead.endpoint()));
-        awaitOnlyGood();
+        await().atMost(Sidecar.PATIENCE)
+                .until(() -> haproxy.server("site", "dead").draining());
         assertThat(sidecar.get("/metrics", "text/plain").body())
                 .containsPattern("(?m)^outrider_haproxy_drift_total [1-9]");
     }
