@@ -111,4 +111,11 @@ public record BackendServerLines(List<Line> servers, List<String> defaults, bool
     public boolean has(String server) {
         return servers.stream().anyMatch(line -> line.name().equals(server));
     }
+
+    /** Returns true if the name is that of a line and a number, as {@code server-template} names its servers. */
+    boolean hasSlot(String server) {
+        return servers.stream()
+                .anyMatch(line -> server.startsWith(line.name())
+                        && server.substring(line.name().length()).matches("\\d+"));
+    }
 }

@@ -49,7 +49,13 @@ public record UserHaproxyConfig(
 
     /** Returns true if HAProxy alone would use a server that the user wrote. A backend without one is made for Outrider to fill. */
     boolean servesAlone(List<ServerState> backend) {
-        return backend.stream().anyMatch(server -> !server.disabledInFile() && declares(server.ref()));
+        return backend.stream()
+                .anyMatch(server -> !server.disabledInFile() && (declares(server.ref()) || isSlot(server.ref())));
+    }
+
+    private boolean isSlot(ServerRef server) {
+        BackendServerLines written = backends.get(server.backend());
+        return written != null && written.hasSlot(server.server());
     }
 
     /** Returns true if HAProxy's resolvers may set the server's address. Only the server's own line can rule that out. */
