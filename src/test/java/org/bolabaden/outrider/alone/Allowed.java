@@ -94,6 +94,15 @@ enum Allowed {
                             .isPresent();
         }
     },
+    DOWN_IS_SAID_TWICE("Outrider cannot see your `health down` for a server that it has taken out") {
+        @Override
+        boolean applies(History history, int server, double at) {
+            return history.backend.check().form() == CheckForm.NONE
+                    && history.commands(0, at)
+                            .filter(command -> command.server() == server && command.sets("health down"))
+                            .anyMatch(command -> isDown(history, server, command.at() - 1, command.at() - 0.1));
+        }
+    },
     STATUS_COUNTS_ANEW("can miss that for some seconds after a reload, or after a server goes in or out") {
         @Override
         boolean applies(History history, int server, double at) {

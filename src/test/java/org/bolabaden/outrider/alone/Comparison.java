@@ -59,6 +59,10 @@ record Comparison(Path directory, int atOnce) {
 
     private List<Finding> judge(Scenario scenario) {
         List<History> histories = play(scenario);
+        if (histories.isEmpty()) {
+            System.out.println(scenario + ": not compared, because HAProxy crashed without Outrider too");
+            return List.of();
+        }
         List<Finding> findings = histories.stream()
                 .flatMap(history -> Stream.of(Rule.values()).flatMap(rule -> rule.judge(history).stream()))
                 .toList();

@@ -44,6 +44,7 @@ final class OperatorRules {
         double at = sample.at();
         double phase = history.backend.check().phase() + 1;
         return !history.ownChecks.mayBeStuck(server, at)
+                && !Allowed.DOWN_IS_SAID_TWICE.applies(history, server, at)
                 && !history.agentMayDiffer(server, at)
                 && !history.round.paused(at - phase, at)
                 && (history.samples(at - phase, at)

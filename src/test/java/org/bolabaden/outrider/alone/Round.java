@@ -65,6 +65,10 @@ final class Round {
             if (!both.getLast().dies()) {
                 throw failed;
             }
+            if (both.getFirst().dies()) {
+                // An operator's command can crash HAProxy 2.6 without Outrider. Such a round compares nothing.
+                return List.of();
+            }
             log.crashedAt = OptionalDouble.of(at);
         }
         return histories;
