@@ -142,7 +142,9 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints limits, boolean 
 
     private void hold(Server server, ServerState now, List<RuntimeApiCommand> out) {
         boolean leftToHaproxy = !exclusive && returnsByHaproxy(server, now, limits.onlyConnects());
-        if (now.operational() != 0 || !(isHeld(now) || leftToHaproxy)) {
+        // Repeating the operator's mark would make it ours, and the server's recovery would end it.
+        boolean operators = now.markedDown() && keepsOperatorsMark(server);
+        if (now.operational() != 0 || !(isHeld(now) || leftToHaproxy || operators)) {
             out.add(new HealthDown(now.ref()));
         }
     }

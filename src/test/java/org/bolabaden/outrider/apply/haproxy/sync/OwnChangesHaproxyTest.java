@@ -134,6 +134,16 @@ class OwnChangesHaproxyTest {
     }
 
     @Test
+    void anOperatorsHealthDownOutlastsAnOutageOfTheServer() throws IOException {
+        start("no-check", "set server pool/one health down");
+        apply(pool().maint(HOST, 1).ready(HOST, 2));
+
+        apply(pool().ready(HOST, 1).ready(HOST, 2));
+
+        assertThat(serving()).containsExactly("two", "three");
+    }
+
+    @Test
     void anOperatorsMaintenanceOnTopOfOurDrainStays() throws IOException {
         start("check");
         apply(pool().drain(HOST, 1).ready(HOST, 2));
