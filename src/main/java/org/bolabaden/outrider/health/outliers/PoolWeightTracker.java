@@ -264,6 +264,7 @@ final class PoolWeightTracker {
                         .map(OutlierState::evidence),
                 outcomes.answered(),
                 leftToChecks ? 0 : outcomes.failed(),
+                leftToChecks ? 0 : outcomes.excused(),
                 outcomes.unanswered(),
                 outcomes.times(),
                 Math.max(

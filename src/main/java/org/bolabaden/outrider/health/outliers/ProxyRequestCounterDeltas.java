@@ -78,6 +78,7 @@ final class ProxyRequestCounterDeltas<K> {
             RequestOutcomes growth = new RequestOutcomes(
                     counts.answered() - last.answered(),
                     counts.failed() - last.failed(),
+                    Math.max(0, counts.excused() - last.excused()),
                     counts.abandoned() - last.abandoned() + overdueNow - overdue,
                     counts.times().since(last.times()));
             last = counts;

@@ -8,20 +8,22 @@ import org.bolabaden.outrider.support.observe.ResponseTimes;
  * What became of some visitors' requests.
  *
  * @param failed requests that ended with an error
+ * @param excused further errors, which are held against no server
  * @param unanswered requests that visitors gave up or still wait for; a late answer takes one back, so a short span can
  *     have fewer than 0
  */
-record RequestOutcomes(long answered, long failed, long unanswered, ResponseTimes times) {
+record RequestOutcomes(long answered, long failed, long excused, long unanswered, ResponseTimes times) {
     static final RequestOutcomes NONE = new RequestOutcomes(0, 0, 0);
 
     RequestOutcomes(long answered, long failed, long unanswered) {
-        this(answered, failed, unanswered, ResponseTimes.NONE);
+        this(answered, failed, 0, unanswered, ResponseTimes.NONE);
     }
 
     RequestOutcomes plus(RequestOutcomes other) {
         return new RequestOutcomes(
                 answered + other.answered,
                 failed + other.failed,
+                excused + other.excused,
                 unanswered + other.unanswered,
                 times.plus(other.times));
     }
@@ -34,6 +36,7 @@ record RequestOutcomes(long answered, long failed, long unanswered, ResponseTime
                     return new RequestOutcomes(
                             part(answered, part, parts),
                             part(failed, part, parts),
+                            part(excused, part, parts),
                             part(unanswered, part, parts),
                             new ResponseTimes(
                                     responses,

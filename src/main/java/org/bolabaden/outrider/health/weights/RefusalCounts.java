@@ -6,13 +6,14 @@ record RefusalCounts(double refused, double requests) {
 
     /** Counts the responses of 4xx and 5xx. A proxy's counters do not tell 429 from 404. */
     static RefusalCounts of(ServerTrafficSample sample) {
-        return new RefusalCounts((double) (sample.failed() + sample.times().rejections()), (double)
-                (sample.answered() + sample.failed()));
+        return ofServerErrors(sample)
+                .plus(new RefusalCounts((double) sample.times().rejections(), 0));
     }
 
     /** Counts the responses of 5xx alone, whose rise many 404s would hide. */
     static RefusalCounts ofServerErrors(ServerTrafficSample sample) {
-        return new RefusalCounts((double) sample.failed(), (double) (sample.answered() + sample.failed()));
+        long errors = sample.failed() + sample.excused();
+        return new RefusalCounts((double) errors, (double) (sample.answered() + errors));
     }
 
     RefusalCounts plus(RefusalCounts other) {

@@ -11,6 +11,7 @@ import org.bolabaden.outrider.support.observe.ResponseTimes;
  * @param preferred true for a local server that gets all visitors while it keeps up
  * @param busy true if its checks time out although it is alive
  * @param suspicion why it is on trial for requests that fail or hang
+ * @param excused further errors, which are held against no server, but can prove a shift of load harmful
  * @param unanswered the requests that clients gave up or have long waited for; a late response takes one back
  * @param waiting the requests that wait for its response now; 0 if the proxy does not tell
  */
@@ -22,6 +23,7 @@ public record ServerTrafficSample(
         Optional<String> suspicion,
         long answered,
         long failed,
+        long excused,
         long unanswered,
         ResponseTimes times,
         long waiting) {}

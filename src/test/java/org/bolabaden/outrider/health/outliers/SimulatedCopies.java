@@ -84,7 +84,11 @@ final class SimulatedCopies {
         double took = Math.min(patience, nodes.get(to).serve(at, page.applyAsDouble(visitors)) - at);
         int lost = took < patience ? 0 : 1;
         Ended ended = new Ended(
-                at + took, from, to, byHop, new RequestOutcomes(1 - lost, 0, lost, new ResponseTimes(1, 0, took, 0)));
+                at + took,
+                from,
+                to,
+                byHop,
+                new RequestOutcomes(1 - lost, 0, 0, lost, new ResponseTimes(1, 0, took, 0)));
         coming.add(ended);
         return ended;
     }

@@ -58,7 +58,7 @@ class FastServersTest {
     @Test
     void aCanaryGetsLessThanTwiceItsShareWhileTheOthersFail() {
         ServerTrafficSample failing = new ServerTrafficSample(
-                id("old"), 95, false, false, Optional.empty(), 50, 50, 0, ResponseTimes.NONE, 0);
+                id("old"), 95, false, false, Optional.empty(), 50, 50, 0, 0, ResponseTimes.NONE, 0);
 
         double left = 0.95
                 * aMinuteOf(failing, server("new", 5, 40))
@@ -81,6 +81,7 @@ class FastServersTest {
                 false,
                 Optional.empty(),
                 100,
+                0,
                 0,
                 0,
                 new ResponseTimes(100, 0, millis / 10.0, 0),

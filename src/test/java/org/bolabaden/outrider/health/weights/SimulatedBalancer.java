@@ -50,6 +50,7 @@ final class SimulatedBalancer {
                     times.responses() - failed,
                     failed,
                     0,
+                    0,
                     times,
                     tellsWaiting ? open : 0);
             read = now;

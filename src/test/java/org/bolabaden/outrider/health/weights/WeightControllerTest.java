@@ -132,6 +132,7 @@ class WeightControllerTest {
                 100L - failed,
                 failed,
                 0,
+                0,
                 new ResponseTimes(100, rejected, 100 * seconds, 0),
                 0);
     }
@@ -159,6 +160,33 @@ class WeightControllerTest {
                         hundred(ONE, 0.26, 0, 0),
                         hundred(TWO, 0.052, 0, 0)))
                 .isEqualTo(Map.of(ONE, new ReducedWeight(new Percent(25), "slow: 260 ms, the others 52 ms")));
+    }
+
+    @Test
+    void refusalsThatWereRetriedElsewhereUndoAShiftToo() {
+        var rules = new WeightController.Rules(Optional.of(new Percent(2)), true);
+        var refusing = new ServerTrafficSample(
+                TWO, 100, false, false, Optional.empty(), 100, 0, 12, 0, new ResponseTimes(100, 0, 5, 0), 0);
+        WeightController controller = new WeightController();
+        List<Boolean> shifted = new ArrayList<>(List.of(false));
+
+        for (int second = 0; second < 40; second++) {
+            List<ServerTrafficSample> samples = List.of(
+                    hundred(ONE, second < 20 ? 0.05 : 0.5, 0, 0),
+                    shifted.getLast() ? refusing : hundred(TWO, 0.05, 0, 0));
+            shifted.add(controller
+                    .step(
+                            samples,
+                            Set.of(),
+                            rules,
+                            LocalQueueingEvidence.UNWATCHED,
+                            Duration.ofSeconds(1),
+                            Duration.ZERO)
+                    .lowered()
+                    .containsKey(ONE));
+        }
+
+        assertThat(shifted).contains(true).endsWith(false, false, false, false, false);
     }
 
     @Test

@@ -53,6 +53,7 @@ final class BackendResponseCounter {
                     total = new ResponseCounts(
                             total.answered(),
                             old.failed(),
+                            old.excused() + total.failed() - old.failed(),
                             total.abandoned(),
                             total.waiting(),
                             (timed ? total : old).times());
