@@ -29,6 +29,9 @@ final class RefusalGuard {
     private static final double BASELINE_REQUESTS = 300;
     // The errors that a shift has caused take this long to leave the other rules' memories.
     private static final double AFTERMATH = 10;
+    // While a server is out, the others carry its load, and their refusals are no background. After this long the pool
+    // is simply smaller.
+    private static final double OUTAGE = 60;
     private static final double RISEN_REQUESTS = 40;
     // A shift is tried again if clients get this part of its added refusals without it too.
     private static final double NO_BETTER = 0.75;
@@ -39,6 +42,7 @@ final class RefusalGuard {
     private double windowBegan;
     private double settledAt;
     private double undoneAt = -AFTERMATH;
+    private final Map<BackendId, Double> outSince = new HashMap<>();
     private RefusalEvidence evidence = new RefusalEvidence();
     private RefusalCounts risen = RefusalCounts.NONE;
     // What the last undone shift was held against, and the share of all requests that it had cost.
@@ -54,8 +58,13 @@ final class RefusalGuard {
     Map<BackendId, String> step(List<ServerTrafficSample> members, LoadShift shift, double elapsed) {
         now += elapsed;
         Set<BackendId> present = members.stream().map(ServerTrafficSample::id).collect(Collectors.toSet());
-        servers.keySet()
-                .removeIf(id -> !present.contains(id) && !shift.relieved().contains(id));
+        for (BackendId id : List.copyOf(servers.keySet())) {
+            if (!present.contains(id) && !shift.relieved().contains(id)) {
+                outSince.put(id, now);
+                servers.remove(id);
+            }
+        }
+        outSince.entrySet().removeIf(out -> present.contains(out.getKey()) || now > out.getValue() + OUTAGE);
         for (ServerTrafficSample member : members) {
             ServerRefusalHistory server = servers.computeIfAbsent(member.id(), _ -> new ServerRefusalHistory());
             if (!shift.countedTogether() || !shift.relieved().contains(member.id())) {
@@ -97,7 +106,7 @@ final class RefusalGuard {
         }
         evidence = new RefusalEvidence();
         // During a wait, the refusals may be those of another proxy's try.
-        if (kept.isEmpty()) {
+        if (kept.isEmpty() && outSince.isEmpty()) {
             learn();
         }
     }

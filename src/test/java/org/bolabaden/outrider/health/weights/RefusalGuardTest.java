@@ -3,9 +3,13 @@ package org.bolabaden.outrider.health.weights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.IntStream;
+import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.health.weights.Refusals.Limit;
+import org.bolabaden.outrider.support.observe.ResponseTimes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -125,6 +129,39 @@ class RefusalGuardTest {
         Refusals refusals = new Refusals(Limit.TOKEN_BUCKET, 2, 1.15, 429, time -> time < 40 ? 0.4 : 0);
 
         assertThat(relieved(new FarmRun(SLOW, refusals, false).steered(1), 120)).isLessThan(0.05);
+    }
+
+    @Test
+    void refusalsDuringAServersOutageAreNotTakenForTheBackground() {
+        RefusalGuard guard = new RefusalGuard(RefusalCounts::of);
+        LoadShift none = new LoadShift(Set.of(), false, 0.1);
+        LoadShift offTheFirst = new LoadShift(Set.of(second("a", 0, 0).id()), false, 0.1);
+        IntStream.range(0, 18).forEach(_ -> guard.step(List.of(second("a", 6, 1), second("b", 6, 1)), none, 1));
+        IntStream.range(0, 18).forEach(_ -> guard.step(List.of(second("b", 12, 5)), none, 1));
+        IntStream.range(0, 2).forEach(_ -> guard.step(List.of(second("a", 6, 1), second("b", 6, 1)), none, 1));
+
+        long secondsOfTheShift = IntStream.range(0, 60)
+                .takeWhile(_ -> guard.step(List.of(second("a", 1, 0), second("b", 11, 5)), offTheFirst, 1)
+                        .isEmpty())
+                .count();
+
+        assertThat(secondsOfTheShift).isLessThan(4);
+    }
+
+    /** Returns one second of a server's responses, of which some are 4xx. */
+    private static ServerTrafficSample second(String server, int responses, int refused) {
+        return new ServerTrafficSample(
+                TestBackends.peer("site", server, 80).id(),
+                1,
+                false,
+                false,
+                Optional.empty(),
+                responses,
+                0,
+                0,
+                0,
+                new ResponseTimes(responses, refused, 0.03 * responses, 0),
+                0);
     }
 
     @ParameterizedTest
