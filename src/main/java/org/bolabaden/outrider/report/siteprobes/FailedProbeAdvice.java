@@ -34,6 +34,16 @@ final class FailedProbeAdvice {
                 .met();
     }
 
+    /** Pages that hang look like long polls, so they raise no alert. */
+    static RouteHealthObservation ofUnanswered(ProxyRoute way) {
+        return way.known()
+                .with(
+                        RouteHealthObservation.Result.UNVERIFIED,
+                        RequestPathStep.CONTAINER,
+                        "its probe is answered, but the latest clients all left without a response",
+                        "Unless those requests are long polls, open a page of the site, and read the application's log.");
+    }
+
     static RouteHealthObservation ofErrors(ProxyRoute way, SiteWideErrorRate errors) {
         return way.known()
                 .with(

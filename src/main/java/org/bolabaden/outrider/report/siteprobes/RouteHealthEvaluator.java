@@ -50,6 +50,11 @@ record RouteHealthEvaluator(
         if (visitors.areLost()) {
             return FailedProbeAdvice.ofLostVisitors(way);
         }
+        if (asked.result() == Result.ANSWERED
+                && errors.filter(measured -> !measured.answered()).isPresent()
+                && visitors.areUnserved(SOME, now)) {
+            return FailedProbeAdvice.ofUnanswered(way);
+        }
         // Errors that are shown stay so while the probe's failure is being confirmed.
         boolean confirming = shown.result() == Result.ERRORS && asked.result() == Result.PENDING;
         return errors.filter(measured -> measured.answered() && (!requestFails || confirming))

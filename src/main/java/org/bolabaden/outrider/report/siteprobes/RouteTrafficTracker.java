@@ -90,7 +90,12 @@ final class RouteTrafficTracker {
 
     /** Returns true if that many visitors have failed one after the other, and none was served. */
     boolean keepFailing(int enough, Instant now) {
-        return run >= enough && failedWithin(LONGEST_GAP, now) && !failedAt.isBefore(runBegan.plus(LASTING));
+        return areUnserved(enough, now) && !failedAt.isBefore(runBegan.plus(LASTING));
+    }
+
+    /** Returns true if the latest requests, and at least that many, have all failed. */
+    boolean areUnserved(int enough, Instant now) {
+        return run >= enough && failedWithin(LONGEST_GAP, now);
     }
 
     /** Notes that the route serves no visitor. That holds until one is served, since silence is no recovery. */

@@ -460,6 +460,19 @@ class RouteProbeHistoryTest {
     }
 
     @Test
+    void aSiteWhoseClientsAllLeaveWithoutAResponseIsNotVerifiedUntilOneIsServed() {
+        start(OWN);
+        record.count(new ClientRequestCounts(0, 12), now);
+        record.measure(Optional.of(new SiteWideErrorRate(true, false, "12 of 12 requests got no answer")), now);
+
+        assertThat(run(9, SERVED)).endsWith(Result.UNVERIFIED).doesNotContain(Result.ERRORS, Result.FAILED);
+
+        record.count(new ClientRequestCounts(20, 12), now);
+
+        assertThat(run(5, SERVED)).endsWith(Result.ANSWERED);
+    }
+
+    @Test
     void aHangThatAVisitorHasMetFailsWithTheFirstRequest() {
         start(OWN);
         run(10, SERVED);
