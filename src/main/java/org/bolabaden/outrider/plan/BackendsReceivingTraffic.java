@@ -83,6 +83,12 @@ public interface BackendsReceivingTraffic {
                             server.weight().value(), server.backend().weight().value()));
         }
 
+        /** Returns true if the proxy tells nothing of the server, as between a followed server's change of address and the next plan. */
+        public boolean isUnmatched(ServerPlan server) {
+            return server.backend().followed().isPresent()
+                    && Server.UNMATCHED.equals(servers.get(server.backend().id()));
+        }
+
         /** Returns why the proxy gives the server no sessions although the plan has it ready; else empty. */
         public Optional<Out> out(ServerPlan server) {
             return Optional.ofNullable(servers.get(server.backend().id())).flatMap(Server::out);
@@ -95,7 +101,9 @@ public interface BackendsReceivingTraffic {
      * @param serving whether new sessions go to it
      * @param out why the proxy itself has taken it out; empty: it has not
      */
-    record Server(boolean serving, Optional<Out> out, Optional<Weights> weights) {}
+    record Server(boolean serving, Optional<Out> out, Optional<Weights> weights) {
+        public static final Server UNMATCHED = new Server(false, Optional.empty(), Optional.empty());
+    }
 
     /**
      * A server as a dry run leaves it in the proxy.

@@ -102,7 +102,7 @@ record ServiceStateAssembler(NodeState state) {
         return new VerdictInput.OfBackend(
                 backend.id().endpoint().toString(),
                 backend.node().value(),
-                out.isPresent() ? BackendVerdict.Status.DOWN : verdict.status(),
+                status(verdict, served, server),
                 served.serving(server),
                 failure.filter(why -> NO_HOST.contains(why.kind())).isPresent(),
                 state.planned().reason(backend).isPresent() || backend.isPaused(),
@@ -111,5 +111,13 @@ record ServiceStateAssembler(NodeState state) {
                         .orElse(verdict.up() ? served.reason(server) : verdict.reason()),
                 failure.map(_ -> state.findings().checks().get(backend.id())),
                 backend.followed().map(ExistingHaproxyServerRef::fullName));
+    }
+
+    private static BackendVerdict.Status status(
+            BackendVerdict verdict, BackendsReceivingTraffic.Served served, ServerPlan server) {
+        if (verdict.alive() && served.out(server).isPresent()) {
+            return BackendVerdict.Status.DOWN;
+        }
+        return verdict.alive() && served.isUnmatched(server) ? BackendVerdict.Status.UNVERIFIED : verdict.status();
     }
 }

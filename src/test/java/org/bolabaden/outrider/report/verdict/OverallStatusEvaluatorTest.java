@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.ExistingHaproxyServerRef;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.ContainerUpdateAnnouncement;
@@ -95,6 +96,40 @@ class OverallStatusEvaluatorTest {
 
         assertThat(verdict.headline()).isEqualTo("All checks pass; site is not verified yet");
         assertThat(verdict.byChecks().services()).containsEntry("site", Condition.WELL);
+    }
+
+    @Test
+    void aFollowedServerThatHasJustMovedIsUnknownAndNotDown() {
+        Backend followed = new Backend(
+                BACKEND.id(),
+                BACKEND.node(),
+                BACKEND.address(),
+                false,
+                BACKEND.weight(),
+                BACKEND.url(),
+                BACKEND.upstreamTls(),
+                BACKEND.check(),
+                BACKEND.wire(),
+                Optional.of(new ExistingHaproxyServerRef(
+                        "site", "s0", false, false, ExistingHaproxyServerRef.Checking.REGULARLY)));
+        NodeState planned = state(new Situation().up(followed).decide().plan(), way("site", Result.ANSWERED));
+        BackendsReceivingTraffic moved = _ ->
+                new BackendsReceivingTraffic.Served(Map.of(BACKEND.id(), BackendsReceivingTraffic.Server.UNMATCHED));
+
+        Verdict verdict = judge(new NodeState(
+                NOW,
+                planned.plan(),
+                planned.health(),
+                moved,
+                planned.planned(),
+                planned.nodes(),
+                Optional.empty(),
+                Map.of(),
+                List.of(),
+                planned.edge(),
+                planned.findings()));
+
+        assertThat(verdict.services()).containsEntry("site", Condition.UNKNOWN);
     }
 
     @Test
