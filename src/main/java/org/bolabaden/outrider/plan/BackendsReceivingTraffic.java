@@ -83,10 +83,22 @@ public interface BackendsReceivingTraffic {
                             server.weight().value(), server.backend().weight().value()));
         }
 
-        /** Returns true if the proxy tells nothing of the server, as between a followed server's change of address and the next plan. */
-        public boolean isUnmatched(ServerPlan server) {
-            return server.backend().followed().isPresent()
-                    && Server.UNMATCHED.equals(servers.get(server.backend().id()));
+        /**
+         * Returns true if a followed HAProxy has servers that the plan does not know yet. It then lacks this one, or sends the clients
+         * past it although no other server of the plan takes them.
+         */
+        public boolean isAheadOfThePlan(ServerPlan server) {
+            Server seen = servers.get(server.backend().id());
+            if (seen == null
+                    || seen.out().isPresent()
+                    || server.backend().followed().isEmpty()) {
+                return false;
+            }
+            return seen.weights()
+                    .map(weights -> weights.now() > 0
+                            && server.admin() == ServerPlan.Admin.READY
+                            && servers.values().stream().noneMatch(Server::serving))
+                    .orElse(!seen.serving());
         }
 
         /** Returns why the proxy gives the server no sessions although the plan has it ready; else empty. */
@@ -101,9 +113,7 @@ public interface BackendsReceivingTraffic {
      * @param serving whether new sessions go to it
      * @param out why the proxy itself has taken it out; empty: it has not
      */
-    record Server(boolean serving, Optional<Out> out, Optional<Weights> weights) {
-        public static final Server UNMATCHED = new Server(false, Optional.empty(), Optional.empty());
-    }
+    record Server(boolean serving, Optional<Out> out, Optional<Weights> weights) {}
 
     /**
      * A server as a dry run leaves it in the proxy.

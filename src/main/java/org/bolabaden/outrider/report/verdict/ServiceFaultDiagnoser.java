@@ -23,9 +23,8 @@ import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 /** Works out the condition of each service, and the causes that no failed node explains. */
 final class ServiceFaultDiagnoser {
     private static final int MAX_NAMED = 3;
-    private static final Duration FAILOVER = Duration.ofSeconds(2);
-    // A followed HAProxy switches to a backup by its own health check, which takes up to 6 s with its defaults.
-    private static final Duration FOLLOWED_FAILOVER = Duration.ofSeconds(7);
+    // HAProxy may switch to a backup by its own health check, which takes up to 6 s with its defaults.
+    private static final Duration FAILOVER = Duration.ofSeconds(7);
 
     private final VerdictInput facts;
     private final VerdictPhrases words;
@@ -81,7 +80,7 @@ final class ServiceFaultDiagnoser {
                         .anyMatch(backend -> backend.serving()
                                 && Duration.between(backend.since(), facts.now())
                                                 .abs()
-                                                .compareTo(backend.server().isPresent() ? FOLLOWED_FAILOVER : FAILOVER)
+                                                .compareTo(FAILOVER)
                                         < 0)
                 && backends.stream()
                         .anyMatch(backend -> backend.status() == BackendVerdict.Status.UP && !backend.planned());

@@ -118,6 +118,6 @@ record ServiceStateAssembler(NodeState state) {
         if (verdict.alive() && served.out(server).isPresent()) {
             return BackendVerdict.Status.DOWN;
         }
-        return verdict.alive() && served.isUnmatched(server) ? BackendVerdict.Status.UNVERIFIED : verdict.status();
+        return verdict.alive() && served.isAheadOfThePlan(server) ? BackendVerdict.Status.UNVERIFIED : verdict.status();
     }
 }

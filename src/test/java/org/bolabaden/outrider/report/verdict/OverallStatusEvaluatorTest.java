@@ -98,8 +98,10 @@ class OverallStatusEvaluatorTest {
         assertThat(verdict.byChecks().services()).containsEntry("site", Condition.WELL);
     }
 
-    @Test
-    void aFollowedServerThatHasJustMovedIsUnknownAndNotDown() {
+    /** HAProxy has moved the server, has it as a backup behind a new one, or has it without a weight. */
+    @ParameterizedTest
+    @CsvSource({",UNKNOWN", "1,UNKNOWN", "0,DOWN"})
+    void aFollowedBackendIsNotDownWhileHaproxyIsAheadOfThePlan(Integer weight, Condition expected) {
         Backend followed = new Backend(
                 BACKEND.id(),
                 BACKEND.node(),
@@ -113,8 +115,12 @@ class OverallStatusEvaluatorTest {
                 Optional.of(new ExistingHaproxyServerRef(
                         "site", "s0", false, false, ExistingHaproxyServerRef.Checking.REGULARLY)));
         NodeState planned = state(new Situation().up(followed).decide().plan(), way("site", Result.ANSWERED));
-        BackendsReceivingTraffic moved = _ ->
-                new BackendsReceivingTraffic.Served(Map.of(BACKEND.id(), BackendsReceivingTraffic.Server.UNMATCHED));
+        BackendsReceivingTraffic moved = _ -> new BackendsReceivingTraffic.Served(Map.of(
+                BACKEND.id(),
+                new BackendsReceivingTraffic.Server(
+                        false,
+                        Optional.empty(),
+                        Optional.ofNullable(weight).map(now -> new BackendsReceivingTraffic.Weights(now, 1)))));
 
         Verdict verdict = judge(new NodeState(
                 NOW,
@@ -129,7 +135,7 @@ class OverallStatusEvaluatorTest {
                 planned.edge(),
                 planned.findings()));
 
-        assertThat(verdict.services()).containsEntry("site", Condition.UNKNOWN);
+        assertThat(verdict.services()).containsEntry("site", expected);
     }
 
     @Test

@@ -92,29 +92,10 @@ class VerdictTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, All sites are up", "3, 1 site is down"})
+    @CsvSource({"5, All sites are up", "8, 1 site is down"})
     void theProxyGetsAMomentToSwitchToAHealthyBackup(int seconds, String headline) {
         var dead = new VerdictInput.OfBackend(
                 "a:80", "a", Status.DOWN, true, false, false, NOW.minusSeconds(seconds), "refused");
-        var backup = new VerdictInput.OfBackend("b:80", "b", Status.UP, false, false, false, NOW, "");
-
-        assertThat(of(Contact.ANSWERS, site("www", dead, backup)).headline()).startsWith(headline);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"5, All sites are up", "8, 1 site is down"})
-    void aFollowedHaproxyGetsTheTimeOfItsOwnHealthCheck(int seconds, String headline) {
-        var dead = new VerdictInput.OfBackend(
-                "a:80",
-                "a",
-                Status.DOWN,
-                true,
-                false,
-                false,
-                NOW.minusSeconds(seconds),
-                "refused",
-                Optional.empty(),
-                Optional.of("www/a"));
         var backup = new VerdictInput.OfBackend("b:80", "b", Status.UP, false, false, false, NOW, "");
 
         assertThat(of(Contact.ANSWERS, site("www", dead, backup)).headline()).startsWith(headline);
