@@ -97,9 +97,9 @@ public final class LocalSniRouteClassifier {
     }
 
     private void judge(PassthroughEntryPoint at) {
-        hosts(at.https().stream().filter(policy::needsOwnersTls))
+        hosts(at.https().all().stream().filter(policy::needsOwnersTls))
                 .forEach(host -> claim(at, host, AdvertisedSniRoute.Kind.CLIENT_CERTIFICATE, at.httpsNaming(host)));
-        hosts(at.tcp().stream().filter(router -> router.tlsOptions().isPresent()))
+        hosts(at.tcp().all().stream().filter(router -> router.tlsOptions().isPresent()))
                 .forEach(host -> at.httpsTaking(host)
                         .ifPresentOrElse(
                                 http -> keep(

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.RoutersByHost;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.HostName;
@@ -21,7 +22,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param tcp its working TCP routers
  * @param https its working HTTP routers with TLS
  */
-record PassthroughEntryPoint(int port, EntryPoint settings, List<Router> tcp, List<Router> https) {
+record PassthroughEntryPoint(int port, EntryPoint settings, RoutersByHost tcp, RoutersByHost https) {
 
     /** Returns this node's entry points that can pass connections through, by port. */
     static Map<Integer, PassthroughEntryPoint> all(TraefikConfig config, Optional<String> visitors) {
@@ -31,10 +32,10 @@ record PassthroughEntryPoint(int port, EntryPoint settings, List<Router> tcp, Li
                 .map(one -> new PassthroughEntryPoint(
                         visitors.equals(Optional.of(one.name())) ? SniName.VISITORS : one.port(),
                         one,
-                        working(config.tcp(), one).toList(),
-                        working(config.http(), one)
+                        new RoutersByHost(working(config.tcp(), one).toList()),
+                        new RoutersByHost(working(config.http(), one)
                                 .filter(router -> router.tlsOptions().isPresent())
-                                .toList()))
+                                .toList())))
                 .forEach(one -> all.put(one.port(), one));
         return all;
     }
@@ -90,14 +91,14 @@ record PassthroughEntryPoint(int port, EntryPoint settings, List<Router> tcp, Li
      * the client's first bytes, so the clients of SSH, SMTP or MySQL would wait for ever.
      */
     boolean speaksFirst() {
-        return https.isEmpty()
-                && !tcp.isEmpty()
-                && tcp.stream().allMatch(router -> router.tlsOptions().isEmpty());
+        return https.all().isEmpty()
+                && !tcp.all().isEmpty()
+                && tcp.all().stream().allMatch(router -> router.tlsOptions().isEmpty());
     }
 
     /** The HTTPS routers that name the host, whatever else their rules say. */
     List<Router> httpsNaming(String host) {
-        return https.stream()
+        return https.concerning(host)
                 .filter(router -> router.rule().stream()
                         .flatMap(Rule::matchers)
                         .anyMatch(matcher -> matcher.name().equals("host")
@@ -110,7 +111,7 @@ record PassthroughEntryPoint(int port, EntryPoint settings, List<Router> tcp, Li
      * Traefik prefers such a router to every TCP router.
      */
     Optional<Router> httpsTaking(String host) {
-        return https.stream()
+        return https.concerning(host)
                 .filter(router -> router.rule().stream()
                         .flatMap(Rule::matchers)
                         .anyMatch(matcher -> matcher.name().equals("host") && matcher.mayTake(host)))
@@ -118,7 +119,7 @@ record PassthroughEntryPoint(int port, EntryPoint settings, List<Router> tcp, Li
     }
 
     List<Router> tcpNaming(String host) {
-        return tcp.stream()
+        return tcp.concerning(host)
                 .filter(router ->
                         router.tlsOptions().isPresent() && hosts(router).contains(host))
                 .toList();
@@ -127,7 +128,7 @@ record PassthroughEntryPoint(int port, EntryPoint settings, List<Router> tcp, Li
     /** Returns the TCP routers that name the host, and those that may take its connections before one of them. */
     Stream<Router> tcpTaking(String host) {
         int lowest = tcpNaming(host).stream().mapToInt(Router::priority).min().orElse(Integer.MIN_VALUE);
-        return tcp.stream()
+        return tcp.concerning(host)
                 .filter(router -> router.tlsOptions().isPresent() && router.priority() >= lowest)
                 .filter(router -> router.rule().map(rule -> rule.mayTake(host)).orElse(true));
     }
@@ -142,7 +143,7 @@ record PassthroughEntryPoint(int port, EntryPoint settings, List<Router> tcp, Li
      * name without Outrider.
      */
     int standingIn(String host, int priority) {
-        return tcp.stream()
+        return tcp.concerning(host)
                 .filter(router -> router.priority() < priority
                         && router.rule().filter(rule -> rule.mayTake(host)).isPresent())
                 .mapToInt(router -> router.priority() + 1)
@@ -162,7 +163,7 @@ record PassthroughEntryPoint(int port, EntryPoint settings, List<Router> tcp, Li
 
     /** Returns the lowest priority of a TCP router that gets the host's connections before every other one. */
     int aboveTcp(String host) {
-        return tcp.stream()
+        return tcp.concerning(host)
                 .filter(router ->
                         router.rule().filter(rule -> rule.mayTake(host)).isPresent())
                 .mapToInt(router -> router.priority() + 1)
@@ -171,7 +172,7 @@ record PassthroughEntryPoint(int port, EntryPoint settings, List<Router> tcp, Li
 
     /** The lowest priority of an HTTP router that gets the host's requests before Outrider's own, and before all up to that priority. */
     int aboveHttps(String host, int priority) {
-        return https.stream()
+        return https.concerning(host)
                 .filter(router -> router.priority() <= priority)
                 .filter(router ->
                         router.rule().filter(rule -> rule.mayTake(host)).isPresent())

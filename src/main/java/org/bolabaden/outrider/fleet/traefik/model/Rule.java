@@ -117,12 +117,8 @@ public sealed interface Rule {
     /** Which of the host's requests the rule takes. */
     default RuleHostCoverage reach(String host) {
         return switch (this) {
-            case All all ->
-                all.parts().stream().map(part -> part.reach(host)).reduce(RuleHostCoverage.ALL, RuleHostCoverage::and);
-            case Any any ->
-                any.parts().stream()
-                        .map(part -> part.reach(host))
-                        .reduce(RuleHostCoverage.NOTHING, RuleHostCoverage::or);
+            case All all -> RuleHostCoverage.ofAll(all.parts(), host);
+            case Any any -> RuleHostCoverage.ofAny(any.parts(), host);
             case Not not -> not.part().reach(host).not();
             case Matcher matcher -> RuleMatcherEvaluator.reach(matcher, host);
         };

@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.fleet.traefik.model;
 
+import java.util.List;
+
 /** Which of one host's requests a rule takes. */
 public enum RuleHostCoverage {
     NOTHING,
@@ -29,6 +31,22 @@ public enum RuleHostCoverage {
             return ALL;
         }
         return this == NOTHING ? other : other == NOTHING || this == other ? this : SOME;
+    }
+
+    static RuleHostCoverage ofAll(List<Rule> parts, String host) {
+        RuleHostCoverage whole = ALL;
+        for (int at = 0; at < parts.size() && whole != NOTHING; at++) {
+            whole = whole.and(parts.get(at).reach(host));
+        }
+        return whole;
+    }
+
+    static RuleHostCoverage ofAny(List<Rule> parts, String host) {
+        RuleHostCoverage whole = NOTHING;
+        for (int at = 0; at < parts.size() && whole != ALL; at++) {
+            whole = whole.or(parts.get(at).reach(host));
+        }
+        return whole;
     }
 
     RuleHostCoverage not() {

@@ -108,7 +108,7 @@ final class RuleMatcherEvaluator {
         return matches ? Answer.YES : Answer.NO;
     }
 
-    private static String canonical(String host) {
+    static String canonical(String host) {
         String lower = host.toLowerCase(Locale.ROOT);
         return lower.endsWith(".") ? lower.substring(0, lower.length() - 1) : lower;
     }

@@ -133,7 +133,11 @@ final class RuleParser {
                 at++;
                 return value.toString();
             }
-            value.append(next == '\\' && quote == '"' && at + 1 < text.length() ? escaped() : String.valueOf(next));
+            if (next == '\\' && quote == '"' && at + 1 < text.length()) {
+                value.append(escaped());
+            } else {
+                value.append(next);
+            }
         }
         throw wrong("the " + (quote == '`' ? "backtick" : "double quote") + " is not closed");
     }

@@ -14,10 +14,8 @@ final class RulePathMatcher {
 
     static Answer answer(Rule rule, String host, String path) {
         return switch (rule) {
-            case Rule.All all ->
-                answers(all.parts(), host, path).min(Answer::compareTo).orElse(Answer.YES);
-            case Rule.Any any ->
-                answers(any.parts(), host, path).max(Answer::compareTo).orElse(Answer.NO);
+            case Rule.All all -> joined(all.parts(), Answer.YES, Answer.NO, host, path);
+            case Rule.Any any -> joined(any.parts(), Answer.NO, Answer.YES, host, path);
             case Rule.Not not ->
                 switch (answer(not.part(), host, path)) {
                     case YES -> Answer.NO;
@@ -28,8 +26,17 @@ final class RulePathMatcher {
         };
     }
 
-    private static Stream<Answer> answers(List<Rule> parts, String host, String path) {
-        return parts.stream().map(part -> answer(part, host, path));
+    /** Stops at the first part that decides, so that the other parts' patterns are not tried. */
+    private static Answer joined(List<Rule> parts, Answer neutral, Answer deciding, String host, String path) {
+        Answer whole = neutral;
+        for (Rule part : parts) {
+            Answer answer = answer(part, host, path);
+            if (answer == deciding) {
+                return deciding;
+            }
+            whole = answer == neutral ? whole : answer;
+        }
+        return whole;
     }
 
     /** Finds a path that the rule takes, preferring one that is certainly taken to one that is perhaps taken. */
