@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.bolabaden.outrider.fleet.traefik.model.ApiConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,12 @@ public final class LiveRouterQuery {
     private final AtomicReference<@Nullable CompletableFuture<Optional<Reading>>> pendingRequest =
             new AtomicReference<>();
     private final Runnable wakePoller;
+
+    // Only the poller's thread uses these fields.
+    private final ApiList httpRouters = new ApiList("http/routers", "");
+    private final ApiList tcpRouters = new ApiList("tcp/routers", "");
+    private final MemoizedResult<TraefikConfig> parsed = new MemoizedResult<>();
+    private TraefikConfig last = TraefikConfig.EMPTY;
 
     /** Traefik's HTTP and TCP routers, and how long Traefik took to list them. */
     public record Reading(Collection<Router> routers, Collection<Router> tcp, Duration took) {}
@@ -52,19 +59,20 @@ public final class LiveRouterQuery {
     void answer(Optional<TraefikApi> api) {
         CompletableFuture<Optional<Reading>> asked = pendingRequest.getAndSet(null);
         if (asked != null) {
-            asked.complete(api.flatMap(LiveRouterQuery::list));
+            asked.complete(api.flatMap(this::list));
         }
     }
 
-    private static Optional<Reading> list(TraefikApi api) {
+    private Optional<Reading> list(TraefikApi api) {
         long began = System.nanoTime();
         try {
-            ApiConfigParser.Lists http = new ApiConfigParser.Lists(api.list("http/routers"), List.of(), List.of());
-            ApiConfigParser.Lists tcp = new ApiConfigParser.Lists(api.list("tcp/routers"), List.of(), List.of());
+            ApiConfigParser.Lists http = new ApiConfigParser.Lists(httpRouters.read(api), List.of(), List.of());
+            ApiConfigParser.Lists tcp = new ApiConfigParser.Lists(tcpRouters.read(api), List.of(), List.of());
             Duration took = Duration.ofNanos(System.nanoTime() - began);
-            TraefikConfig read = ApiConfigParser.read(List.of(), http, tcp, Optional.empty());
+            last = parsed.of(
+                    List.of(http, tcp), () -> ApiConfigParser.read(List.of(), http, tcp, Optional.empty(), last));
             return Optional.of(new Reading(
-                    read.http().routers().values(), read.tcp().routers().values(), took));
+                    last.http().routers().values(), last.tcp().routers().values(), took));
         } catch (IOException silent) {
             // Not reported here: TraefikPoller reports a failing API at its next poll.
             return Optional.empty();

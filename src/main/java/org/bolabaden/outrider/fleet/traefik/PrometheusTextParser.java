@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 
 /** Reads Prometheus' text format 0.0.4, as far as counters need it. Pure. */
 final class PrometheusTextParser {
@@ -45,10 +46,18 @@ final class PrometheusTextParser {
      * skipped.
      */
     static void read(String text, Set<String> names, Consumer<Sample> to) {
-        lines(text, names)
-                .forEach(line -> sample(line)
-                        .filter(sample -> names.contains(sample.name()))
-                        .ifPresent(to));
+        samples(text, names, new KeyedMemoizer<>()).forEach(to);
+    }
+
+    /** Returns the same samples, and parses only the lines that the last page did not have. */
+    static List<Sample> samples(String text, Set<String> names, KeyedMemoizer<String, Optional<Sample>> last) {
+        List<Sample> samples = new ArrayList<>();
+        last.begin(List.of(names));
+        for (String line : lines(text, names)) {
+            last.of(line, line, () -> sample(line).filter(sample -> names.contains(sample.name())))
+                    .ifPresent(samples::add);
+        }
+        return samples;
     }
 
     /** Returns the lines of a Prometheus metrics page that begin with one of the given metric names. */

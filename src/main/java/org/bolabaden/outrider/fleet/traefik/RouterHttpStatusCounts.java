@@ -1,8 +1,9 @@
 package org.bolabaden.outrider.fleet.traefik;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import org.bolabaden.outrider.fleet.traefik.PrometheusTextParser.Sample;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
 /**
@@ -22,10 +23,11 @@ public record RouterHttpStatusCounts(Map<TraefikMetricKey, Map<Integer, Long>> b
     private static final String OF_ROUTERS = "traefik_router_request_duration_seconds_count";
     private static final String OF_SERVICES = "traefik_service_request_duration_seconds_count";
 
-    /** Reads a page in Prometheus' text format. */
-    static RouterHttpStatusCounts read(String page) {
+    /** Reads the samples of one page. */
+    static RouterHttpStatusCounts read(List<Sample> page) {
+        String metric = page.stream().anyMatch(sample -> sample.name().equals(OF_ROUTERS)) ? OF_ROUTERS : OF_SERVICES;
         Map<TraefikMetricKey, Map<Integer, Long>> counted = new HashMap<>();
-        PrometheusTextParser.read(page, Set.of(page.contains(OF_ROUTERS) ? OF_ROUTERS : OF_SERVICES), sample -> {
+        page.stream().filter(sample -> sample.name().equals(metric)).forEach(sample -> {
             String code = sample.label("code");
             if (code.length() == 3 && code.chars().allMatch(Character::isDigit)) {
                 counted.computeIfAbsent(

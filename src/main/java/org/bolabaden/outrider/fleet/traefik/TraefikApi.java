@@ -119,8 +119,9 @@ public final class TraefikApi {
         Overview last = overview;
         TraefikHttpClient.Answer answer =
                 fetch("overview", last == null ? TraefikHttpClient.Answer.NONE : last.answer());
-        Overview now =
-                last != null && last.answer().equals(answer) ? last : new Overview(answer, json("overview", answer));
+        Overview now = last != null && last.answer().equals(answer)
+                ? last
+                : new Overview(answer, json("overview", answer.text()));
         overview = now;
         return now.counts();
     }
@@ -200,18 +201,28 @@ public final class TraefikApi {
 
     List<JsonNode> entries(String path, List<TraefikHttpClient.Answer> pages) throws IOException {
         List<JsonNode> all = new ArrayList<>();
+        for (String entry : entryTexts(path, pages)) {
+            all.add(json(path, entry));
+        }
+        return all;
+    }
+
+    /** Returns the unparsed entries of a list's pages. */
+    List<String> entryTexts(String path, List<TraefikHttpClient.Answer> pages) throws IOException {
+        List<String> all = new ArrayList<>();
         for (TraefikHttpClient.Answer page : pages) {
-            JsonNode list = json(path, page);
-            if (!list.isArray()) {
-                throw new IOException(base + "/api/" + path + " does not return a list");
+            try {
+                all.addAll(JsonTrees.elementTexts(page.text())
+                        .orElseThrow(() -> new IOException(base + "/api/" + path + " does not return a list")));
+            } catch (JsonProcessingException other) {
+                throw noJson(path, other);
             }
-            list.forEach(all::add);
         }
         return all;
     }
 
     private JsonNode get(String path) throws IOException {
-        return json(path, fetch(path));
+        return json(path, fetch(path).text());
     }
 
     private TraefikHttpClient.Answer fetch(String path) throws IOException {
@@ -224,12 +235,16 @@ public final class TraefikApi {
                 : TraefikHttpClient.json(URI.create(base + "/api/" + path), headers, last);
     }
 
-    private JsonNode json(String path, TraefikHttpClient.Answer answer) throws IOException {
+    JsonNode json(String path, String text) throws IOException {
         try {
-            return JsonTrees.parse(answer.text());
+            return JsonTrees.parse(text);
         } catch (JsonProcessingException other) {
-            throw new IOException(base + "/api/" + path + " does not return JSON, so it is not Traefik's API", other);
+            throw noJson(path, other);
         }
+    }
+
+    private IOException noJson(String path, JsonProcessingException cause) {
+        return new IOException(base + "/api/" + path + " does not return JSON, so it is not Traefik's API", cause);
     }
 
     /** Returns true if no server answered, and false if the answer was of no use. */

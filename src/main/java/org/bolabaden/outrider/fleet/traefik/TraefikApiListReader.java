@@ -30,8 +30,8 @@ import org.bolabaden.outrider.support.time.Deadline;
  *
  * <p>For a thousand names of other nodes Traefik has three thousand of Outrider's routers, and its API cannot leave
  * them out. But the API can search. So a large Traefik is asked for the entries of each provider except the file
- * provider. It is asked for everything only when a file of the user's has changed, and every two minutes. A list whose
- * bytes have not changed is not parsed again.
+ * provider. It is asked for everything only when a file of the user's has changed, and every two minutes. An entry that
+ * has not changed is not parsed again.
  */
 public final class TraefikApiListReader {
     private static final String ENTRY_POINTS = "entrypoints";
@@ -45,7 +45,7 @@ public final class TraefikApiListReader {
     // The time until Traefik has loaded a changed file: its providersThrottleDuration, plus reading a large directory.
     private static final Duration TAKES_A_FILE = Duration.ofSeconds(6);
 
-    private final Map<String, Parsed> parsed = new HashMap<>();
+    private final Map<String, ApiList> parsed = new HashMap<>();
     private final MemoizedResult<Lists> few = new MemoizedResult<>();
     /**
      * The API's {@code search} values, such as {@code @docker}, with which the routers were last listed. These requests
@@ -56,6 +56,7 @@ public final class TraefikApiListReader {
 
     private Optional<Whole> whole = Optional.empty();
     private final MemoizedResult<TraefikConfig> adapted = new MemoizedResult<>();
+    private TraefikConfig last = TraefikConfig.EMPTY;
 
     private Map<Path, FileAttributesFingerprint> files = Map.of();
     private Deadline filesLoaded = Deadline.now();
@@ -86,8 +87,6 @@ public final class TraefikApiListReader {
         }
     }
 
-    private record Parsed(List<TraefikHttpClient.Answer> pages, List<JsonNode> entries) {}
-
     private record Whole(URI from, Deadline stale, Lists lists) {}
 
     /**
@@ -106,13 +105,15 @@ public final class TraefikApiListReader {
                         withoutOurs(list(api, "tcp/routers", "")),
                         list(api, "tcp/services", ""),
                         list(api, "tcp/middlewares", ""));
-        return adapted.of(
+        last = adapted.of(
                 List.of(http, tcp),
                 () -> ApiConfigParser.read(
                         http.entryPoints(),
                         new ApiConfigParser.Lists(http.routers(), http.services(), http.middlewares()),
                         tcp,
-                        http.oldRules()));
+                        http.oldRules(),
+                        last));
+        return last;
     }
 
     private static List<JsonNode> withoutOurs(List<JsonNode> routers) {
@@ -138,8 +139,8 @@ public final class TraefikApiListReader {
         }
         boolean edited = hasEditedFiles(templates);
         if (edited
-                || before.filter(last ->
-                                last.from().equals(api.base()) && !last.stale().hasPassed())
+                || before.filter(known -> known.from().equals(api.base())
+                                && !known.stale().hasPassed())
                         .isEmpty()) {
             Deadline stale = Deadline.after(BETWEEN_WHOLE_READS);
             Lists lists =
@@ -167,8 +168,7 @@ public final class TraefikApiListReader {
     public boolean mayHaveChanged(TraefikApi api, List<NodeSettings.Template> templates) {
         try {
             for (String search : searches.orElse(Set.of())) {
-                Parsed last = parsed.get(ROUTERS + search);
-                if (last == null || !last.pages().equals(api.pages(ROUTERS, search, last.pages()))) {
+                if (kept(ROUTERS, search).hasChanged(api)) {
                     return true;
                 }
             }
@@ -251,13 +251,11 @@ public final class TraefikApiListReader {
     }
 
     private List<JsonNode> list(TraefikApi api, String path, String search) throws IOException {
-        Parsed last = parsed.get(path + search);
-        List<TraefikHttpClient.Answer> pages = api.pages(path, search, last == null ? List.of() : last.pages());
-        if (last == null || !last.pages().equals(pages)) {
-            last = new Parsed(pages, api.entries(path, pages));
-            parsed.put(path + search, last);
-        }
-        return last.entries();
+        return kept(path, search).read(api);
+    }
+
+    private ApiList kept(String path, String search) {
+        return parsed.computeIfAbsent(path + search, _ -> new ApiList(path, search));
     }
 
     private static String provider(JsonNode entry) {

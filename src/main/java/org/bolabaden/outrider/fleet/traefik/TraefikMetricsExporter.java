@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,6 +17,7 @@ import org.bolabaden.outrider.fleet.traefik.TraefikServiceCounters.OfService;
 import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.MetricsWriter.MetricType;
 import org.bolabaden.outrider.support.observe.ObservableValue;
@@ -66,6 +68,7 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
     private int failures;
     private TraefikHttpClient.Answer lastPage = TraefikHttpClient.Answer.NONE;
     private @Nullable TraefikServiceCounters parsed;
+    private final KeyedMemoizer<String, Optional<PrometheusTextParser.Sample>> lines = new KeyedMemoizer<>();
     private volatile CountDownLatch nextReading = new CountDownLatch(1);
     private volatile long changedAt = System.nanoTime();
     private volatile Deadline refreshFrom = Deadline.now();
@@ -183,7 +186,9 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
     }
 
     /** Reads a page that differs from the last one. */
-    private TraefikServiceCounters read(String page) {
+    private TraefikServiceCounters read(String text) {
+        List<PrometheusTextParser.Sample> page =
+                PrometheusTextParser.samples(text, TraefikServiceCounters.RELEVANT, lines);
         TraefikRequestCounts requests = TraefikRequestCounts.read(page);
         results.set(RouterHttpStatusCounts.read(page));
         changedAt = System.nanoTime();

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.fleet.traefik;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.fleet.traefik.PrometheusTextParser.Sample;
@@ -29,12 +30,14 @@ record TraefikRequestCounts(long startMillis, Map<TraefikMetricKey, RequestCount
     // These last as long as the visitor stays, which says nothing of the application's speed.
     private static final Set<String> STREAMS = Set.of("websocket", "sse");
 
-    /** Reads a page in Prometheus' text format. */
-    static TraefikRequestCounts read(String page) {
-        String level = page.contains(ROUTERS_SUM) ? "traefik_router_" : "traefik_service_";
+    /** Reads the samples of one page. */
+    static TraefikRequestCounts read(List<Sample> page) {
+        String level = page.stream().anyMatch(sample -> sample.name().equals(ROUTERS_SUM))
+                ? "traefik_router_"
+                : "traefik_service_";
         long[] start = {0};
         Map<TraefikMetricKey, RequestCounts> counters = new HashMap<>();
-        PrometheusTextParser.read(page, METRICS, sample -> {
+        page.stream().filter(sample -> METRICS.contains(sample.name())).forEach(sample -> {
             if (sample.name().equals(START)) {
                 start[0] = Math.round(sample.value() * 1e3);
             } else if (sample.name().startsWith(level) && Double.isFinite(sample.value())) {

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.fleet.traefik;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -64,15 +65,11 @@ record TraefikServiceCounters(Map<String, OfService> services, Map<String, Respo
         }
     }
 
-    /**
-     * Reads Traefik's metrics.
-     *
-     * @param text in Prometheus' text format
-     */
-    static TraefikServiceCounters read(String text) {
+    /** Reads the samples of one page. */
+    static TraefikServiceCounters read(List<Sample> page) {
         Map<String, OfService> counted = new HashMap<>();
         Map<String, ResponseCounts> responses = new HashMap<>();
-        PrometheusTextParser.read(text, WANTED, sample -> {
+        page.stream().filter(sample -> WANTED.contains(sample.name())).forEach(sample -> {
             service(sample.label("service"))
                     .ifPresent(name -> counted.put(
                             name, counted.getOrDefault(name, OfService.NONE).with(sample)));

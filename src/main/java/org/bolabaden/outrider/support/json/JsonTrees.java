@@ -1,11 +1,16 @@
 package org.bolabaden.outrider.support.json;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** Parses and builds JSON as a tree, for formats that are not {@link JsonRecord}s. */
 public final class JsonTrees {
@@ -36,6 +41,28 @@ public final class JsonTrees {
      */
     public static JsonNode parse(InputStream json) throws IOException {
         return JsonRecordObjectMapper.MAPPER.readTree(json);
+    }
+
+    /**
+     * Returns the text of each element of an array, without building its tree; empty if the text is other JSON.
+     *
+     * @throws IOException if it is no JSON
+     */
+    public static Optional<List<String>> elementTexts(String json) throws IOException {
+        try (JsonParser parser = JsonRecordObjectMapper.MAPPER.createParser(json)) {
+            if (parser.nextToken() != JsonToken.START_ARRAY) {
+                parser.skipChildren();
+                return Optional.empty();
+            }
+            List<String> elements = new ArrayList<>();
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                int begin = (int) parser.currentTokenLocation().getCharOffset();
+                parser.skipChildren().finishToken();
+                elements.add(
+                        json.substring(begin, (int) parser.currentLocation().getCharOffset()));
+            }
+            return Optional.of(elements);
+        }
     }
 
     /** Returns a new, empty object. */

@@ -42,9 +42,10 @@ public final class HostileTraefik {
         return List.of(
                 Target.answering(
                                 "traefik-metrics",
-                                input -> Reading.of(!TraefikServiceCounters.read(text(input))
-                                        .services()
-                                        .isEmpty()))
+                                input -> Reading.of(
+                                        !TraefikServiceCounters.read(TraefikServiceCountersTest.page(text(input)))
+                                                .services()
+                                                .isEmpty()))
                         .by(new LinesGrammar(0, "\"")),
                 Target.answering(
                                 "traefik-file",

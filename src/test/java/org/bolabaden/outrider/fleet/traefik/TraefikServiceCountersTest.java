@@ -12,16 +12,21 @@ import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.fleet.traefik.PrometheusTextParser.Sample;
 import org.bolabaden.outrider.fleet.traefik.TraefikServiceCounters.OfService;
+import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.junit.jupiter.api.Test;
 
 class TraefikServiceCountersTest {
     private static Map<String, OfService> read(String... lines) {
-        return TraefikServiceCounters.read(String.join("\n", lines)).services();
+        return TraefikServiceCounters.read(page(String.join("\n", lines))).services();
     }
 
-    private static String relevant(String page) {
-        return wanted(page, TraefikServiceCounters.RELEVANT, 100);
+    static List<Sample> page(String text) {
+        return PrometheusTextParser.samples(text, TraefikServiceCounters.RELEVANT, new KeyedMemoizer<>());
+    }
+
+    private static List<Sample> relevant(String text) {
+        return page(wanted(text, TraefikServiceCounters.RELEVANT, 100));
     }
 
     private static String wanted(String page, Set<String> names, int piece) {
@@ -115,7 +120,7 @@ class TraefikServiceCountersTest {
                 traefik_service_request_duration_seconds_count{code="499",protocol="http",service="a@file"} 5
                 """;
 
-        assertThat(TraefikServiceCounters.read(text)
+        assertThat(TraefikServiceCounters.read(page(text))
                         .responses()
                         .get("a@file")
                         .times()

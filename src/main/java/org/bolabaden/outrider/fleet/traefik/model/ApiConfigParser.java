@@ -24,16 +24,22 @@ public final class ApiConfigParser {
      * @param oldRules see {@link TraefikConfig#oldRules()}
      */
     public static TraefikConfig read(List<JsonNode> entryPoints, Lists http, Lists tcp, Optional<Boolean> oldRules) {
+        return read(entryPoints, http, tcp, oldRules, TraefikConfig.EMPTY);
+    }
+
+    /** Builds the same configuration, and takes the routers that have not changed from one that this class has built before. */
+    public static TraefikConfig read(
+            List<JsonNode> entryPoints, Lists http, Lists tcp, Optional<Boolean> oldRules, TraefikConfig before) {
         return new TraefikConfig(
                 named(entryPoints, EntryPoint::new),
-                routing(Protocol.HTTP, http),
-                routing(Protocol.TCP, tcp),
+                routing(Protocol.HTTP, http, before.http().routers()),
+                routing(Protocol.TCP, tcp, before.tcp().routers()),
                 Map.of(),
                 List.of(),
                 oldRules);
     }
 
-    private static TraefikConfig.Routing routing(Protocol protocol, Lists lists) {
+    private static TraefikConfig.Routing routing(Protocol protocol, Lists lists, Map<String, Router> before) {
         Set<Origin> origins = new HashSet<>();
         Set<Origin> split = new HashSet<>();
         Set<String> names = new HashSet<>();
@@ -44,19 +50,19 @@ public final class ApiConfigParser {
                     .ifPresent(split::add);
         }
         return new TraefikConfig.Routing(
-                named(
-                        lists.routers(),
-                        (name, router) -> Router.of(
-                                protocol,
-                                name,
-                                Origin.of(router)
-                                        .filter(origin -> names.contains(origin.name()) || split.contains(origin))
-                                        .map(Origin::name)
-                                        .orElse(name),
-                                router,
-                                // A router without a ruleSyntax is read as Traefik 3, since the API fills in the syntax
-                                // of every router in the old one.
-                                Rule.Syntax.V3)),
+                named(lists.routers(), (name, router) -> {
+                    String shortName = Origin.of(router)
+                            .filter(origin -> names.contains(origin.name()) || split.contains(origin))
+                            .map(Origin::name)
+                            .orElse(name);
+                    Router known = before.get(name);
+                    // The API fills in the ruleSyntax of every router in the old syntax.
+                    return known != null
+                                    && known.shortName().equals(shortName)
+                                    && known.definition().equals(router)
+                            ? known
+                            : Router.of(protocol, name, shortName, router, Rule.Syntax.V3);
+                }),
                 named(lists.services(), (name, service) -> new TraefikService(protocol, name, service)),
                 named(lists.middlewares(), (name, middleware) -> new Middleware(protocol, name, middleware)));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -137,5 +138,22 @@ class ApiConfigParserTest {
 
         assertThat(Configs.api("", routers, "", "").isWhole()).isFalse();
         assertThat(Configs.api("", routers, "[{name: a@docker}]", "").isWhole()).isTrue();
+    }
+
+    @Test
+    void onlyARouterThatHasNotChangedIsTakenFromTheLastReading() {
+        String routers = "[{name: a@docker, rule: 'Host(`a`)'}, {name: b@docker, rule: 'Host(`%s`)'}]";
+        TraefikConfig before = Configs.api("[]", routers.formatted("b"), "[]", "[]");
+
+        TraefikConfig after = ApiConfigParser.read(
+                List.of(),
+                Configs.lists(routers.formatted("c"), "[]", "[]"),
+                ApiConfigParser.Lists.EMPTY,
+                Optional.empty(),
+                before);
+
+        assertThat(after).isEqualTo(Configs.api("[]", routers.formatted("c"), "[]", "[]"));
+        assertThat(after.http().routers().get("a@docker"))
+                .isSameAs(before.http().routers().get("a@docker"));
     }
 }
