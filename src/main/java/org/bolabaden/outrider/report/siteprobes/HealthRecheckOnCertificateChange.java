@@ -21,6 +21,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.report.siteprobes.TlsHandshakeProber.Target;
 import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -40,6 +41,7 @@ public final class HealthRecheckOnCertificateChange {
 
     private final Inputs inputs;
     private final Map<Endpoint, Turn> turns = new HashMap<>();
+    private final MemoizedResult<Map<Endpoint, List<Backend>>> byEdge = new MemoizedResult<>();
 
     /**
      * What this class needs of discovery and of the health checks.
@@ -122,9 +124,12 @@ public final class HealthRecheckOnCertificateChange {
     }
 
     private Map<Endpoint, List<Backend>> byEdge() {
-        return inputs.watched().get().stream()
-                .map(DiscoveredBackend::backend)
-                .collect(Collectors.groupingBy(Backend::address));
+        List<DiscoveredBackend> watched = inputs.watched().get();
+        return byEdge.of(
+                List.of(watched),
+                () -> watched.stream()
+                        .map(DiscoveredBackend::backend)
+                        .collect(Collectors.groupingBy(Backend::address)));
     }
 
     /**

@@ -9,6 +9,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.routing.ExpectedServicesCalculator;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
@@ -17,6 +18,7 @@ import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.verdict.RouteHealthObservation.Result;
 import org.bolabaden.outrider.report.verdict.ServiceHostNameIndex;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
+import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 
 /** Lists the routes of all wanted names through this node's proxies. Pure. */
 final class ProxyRouteFinder {
@@ -28,44 +30,59 @@ final class ProxyRouteFinder {
      *
      * @param traefik empty if Traefik's API does not answer
      * @param haproxy empty if HAProxy's socket does not answer, or takes no commands
+     * @param last the routes of the last call, which the services that have not changed keep
      */
     static List<ProxyRoute> of(
             PlanToApply update,
             Optional<TraefikRouteFinder> traefik,
-            Optional<BackendListenAddressesAndTraffic.Reading> haproxy) {
+            Optional<BackendListenAddressesAndTraffic.Reading> haproxy,
+            KeyedMemoizer<ServiceName, List<ProxyRoute>> last) {
         NodeSettings settings = update.running().settings();
         Plan plan = update.plan();
         Map<String, List<Service>> byHost = ServiceHostNameIndex.of(ExpectedServicesCalculator.of(plan));
-        boolean forTraefik =
-                settings.templates().stream().anyMatch(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK);
+        last.begin(List.of(settings, traefik.map(TraefikRouteFinder::sharedInputs)));
         List<ProxyRoute> all = new ArrayList<>();
         for (ServicePlan planned : plan.services().values()) {
-            Service service = planned.service();
             ProbedService visited = ProbedService.of(planned, byHost);
-            boolean byTraefik =
-                    service.route().isPresent() || (forTraefik && service.section() == ServicesYamlSection.HTTP);
-            List<ProxyRoute> ways = new ArrayList<>();
-            if (byTraefik) {
-                traefik.ifPresent(proxy -> proxy.of(visited).forEach(ways::add));
-            }
-            if (service.route().isEmpty()) {
-                haproxy.ifPresent(read ->
-                        new HaproxyRouteFinder(settings, read).of(visited).forEach(ways::add));
-            }
-            if (ways.isEmpty()) {
-                ways.add(unseen(visited.name(), byTraefik, settings, haproxy.isPresent()));
-            }
-            if (service.route().isEmpty()) {
-                RouteUpstreamProbeTargets application = visited.written();
-                ways.replaceAll(way -> way.endingAt(application));
-            }
-            all.addAll(ways);
+            List<?> inputs = List.of(
+                    visited,
+                    traefik.map(proxy -> proxy.fatesOf(visited)),
+                    haproxy.filter(_ -> visited.service().route().isEmpty()));
+            all.addAll(last.of(planned.service().name(), inputs, () -> ofService(visited, settings, traefik, haproxy)));
         }
         traefik.ifPresent(proxy ->
                 proxy.ofOtherNames(PlannedRouting.of(plan), byHost.keySet()).forEach(all::add));
         return settings.healthChecks().frontDoor().isPresent()
                 ? all
                 : all.stream().map(ProxyRouteFinder::switchedOff).toList();
+    }
+
+    private static List<ProxyRoute> ofService(
+            ProbedService visited,
+            NodeSettings settings,
+            Optional<TraefikRouteFinder> traefik,
+            Optional<BackendListenAddressesAndTraffic.Reading> haproxy) {
+        Service service = visited.service();
+        boolean forTraefik =
+                settings.templates().stream().anyMatch(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK);
+        boolean byTraefik =
+                service.route().isPresent() || (forTraefik && service.section() == ServicesYamlSection.HTTP);
+        List<ProxyRoute> ways = new ArrayList<>();
+        if (byTraefik) {
+            traefik.ifPresent(proxy -> proxy.of(visited).forEach(ways::add));
+        }
+        if (service.route().isEmpty()) {
+            haproxy.ifPresent(
+                    read -> new HaproxyRouteFinder(settings, read).of(visited).forEach(ways::add));
+        }
+        if (ways.isEmpty()) {
+            ways.add(unseen(visited.name(), byTraefik, settings, haproxy.isPresent()));
+        }
+        if (service.route().isEmpty()) {
+            RouteUpstreamProbeTargets application = visited.written();
+            ways.replaceAll(way -> way.endingAt(application));
+        }
+        return ways;
     }
 
     private static ProxyRoute unseen(String name, boolean byTraefik, NodeSettings settings, boolean haproxyAnswers) {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +51,7 @@ public final class RouteMonitor {
     private final ProbeRetryRateLimit pace = new ProbeRetryRateLimit();
     private final Queue<SiteProbeQueue.Sent> answers = new ConcurrentLinkedQueue<>();
     private final MemoizedResult<List<ProxyRoute>> made = new MemoizedResult<>();
+    private final KeyedMemoizer<ServiceName, List<ProxyRoute>> byService = new KeyedMemoizer<>();
     private final MemoizedResult<Map<String, ClientRequestCounts>> traefikCounts = new MemoizedResult<>();
     private final Queue<Question> questions = new ConcurrentLinkedQueue<>();
     private final List<Question> open = new ArrayList<>();
@@ -111,7 +114,8 @@ public final class RouteMonitor {
                         update,
                         traefik.map(
                                 config -> new TraefikRouteFinder(update.running(), config, fates, passed, templates)),
-                        haproxy));
+                        haproxy,
+                        byService));
         boolean changed = follow(ways, now);
         boolean answered = takeAnswers(now);
         boolean counted = count(changed, now);
@@ -279,10 +283,14 @@ public final class RouteMonitor {
     }
 
     private Optional<String> counterOf(ProxyRoute way) {
-        return way.counters().stream()
-                .filter(countedByTraefik::containsKey)
-                .findFirst()
-                .or(() -> way.counters().stream().findFirst());
+        for (String counter : way.counters()) {
+            if (countedByTraefik.containsKey(counter)) {
+                return Optional.of(counter);
+            }
+        }
+        return way.counters().isEmpty()
+                ? Optional.empty()
+                : Optional.of(way.counters().getFirst());
     }
 
     private void answered(SiteProbeQueue.Sent sent) {
@@ -305,15 +313,10 @@ public final class RouteMonitor {
 
     private void publish(Instant now) {
         List<RouteHealthObservation> all = new ArrayList<>();
-        List<RouteHealthObservation> doubted = new ArrayList<>();
         List<SiteRequestPathFault> failed = new ArrayList<>();
         for (RouteProbeHistory record : records.values()) {
             RouteHealthObservation seen = record.evidence(now);
             all.add(seen);
-            doubted.add(
-                    seen.result().passes() && record.way().proxy().equals(VerdictInput.TRAEFIK)
-                            ? seen.with(Result.PENDING, RequestPathStep.ROUTER, "Traefik does not answer now", "")
-                            : seen);
             if (seen.result() == Result.FAILED
                     && seen.step() == RequestPathStep.CONTAINER
                     && record.way().is(ProxyRoute.Trait.OWN_CONTAINER)) {
@@ -336,13 +339,22 @@ public final class RouteMonitor {
                         Collectors.mapping(record -> record.worked().question(record.way()), Collectors.toList())));
         if (!all.equals(evidence)) {
             evidence = List.copyOf(all);
-            withoutTraefik = List.copyOf(doubted);
+            Iterator<RouteHealthObservation> seen = all.iterator();
+            withoutTraefik = records.values().stream()
+                    .map(record -> withoutTraefik(record.way(), seen.next()))
+                    .toList();
             inputs.changed().run();
         }
         if (!failed.equals(failedContainers)) {
             failedContainers = List.copyOf(failed);
             inputs.peers().run();
         }
+    }
+
+    private static RouteHealthObservation withoutTraefik(ProxyRoute way, RouteHealthObservation seen) {
+        return seen.result().passes() && way.proxy().equals(VerdictInput.TRAEFIK)
+                ? seen.with(Result.PENDING, RequestPathStep.ROUTER, "Traefik does not answer now", "")
+                : seen;
     }
 
     /** The caller says whether Traefik answers, because this watch's own thread may be waiting for it. */

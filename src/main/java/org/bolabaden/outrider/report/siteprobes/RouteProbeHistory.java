@@ -37,6 +37,8 @@ final class RouteProbeHistory {
     private Instant recoveredAt = Instant.MIN;
     private boolean reached;
     private boolean pageless;
+    // True while the route is well, and nothing has happened to it since that was judged.
+    private boolean settled;
     private Optional<SiteWideErrorRate> errors = Optional.empty();
     private RouteHealthEvaluator.@Nullable Exchange good;
     private @Nullable ProbeFailureStreak failure;
@@ -80,6 +82,7 @@ final class RouteProbeHistory {
         explainedAt = way.isIdle() && worked.any() ? now : explainedAt;
         way = next;
         changed = now;
+        settled = false;
         requests.outdate();
         pageless = false;
         good = null;
@@ -147,6 +150,7 @@ final class RouteProbeHistory {
         if (total.equals(visitors.total())) {
             return false;
         }
+        settled = false;
         if (way.is(Trait.HAND_WRITTEN)
                 && good != null
                 && total.served() == 0
@@ -230,6 +234,7 @@ final class RouteProbeHistory {
 
     /** Takes the answer to the request that {@link #next} has returned. */
     void take(SiteProbeResult received, Instant now) {
+        settled = false;
         requests.answered(received, now).ifPresent(visit -> take(visit, received, now));
     }
 
@@ -299,6 +304,9 @@ final class RouteProbeHistory {
     }
 
     RouteHealthObservation evidence(Instant now) {
+        if (settled && isUndisturbed()) {
+            return shown;
+        }
         RouteHealthEvaluator judge = new RouteHealthEvaluator(way, visitors, worked, requests, shown, changed, now);
         RouteHealthObservation asked = ofRequests(judge);
         if (judge.areVisitorsLost(failure, errors, reached)) {
@@ -309,7 +317,13 @@ final class RouteProbeHistory {
             shown = found;
             graceEnd = Instant.MIN;
         }
+        settled = found.result().passes() && isUndisturbed();
         return shown;
+    }
+
+    /** A port's bytes are counted beside this object, so a port is always judged anew. */
+    private boolean isUndisturbed() {
+        return failure == null && errors.isEmpty() && !requests.areOpen() && !way.isPort();
     }
 
     private RouteHealthObservation ofRequests(RouteHealthEvaluator judge) {

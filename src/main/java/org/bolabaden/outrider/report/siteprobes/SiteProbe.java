@@ -111,7 +111,8 @@ record SiteProbe(Endpoint address, Scheme scheme, String host, String path, Map<
 
     /** Leaves the query out, since that of a check may hold a key. */
     private String url() {
-        return scheme.word() + "://" + host + path.replaceFirst("[?].*", "");
+        int query = path.indexOf('?');
+        return scheme.word() + "://" + host + (query < 0 ? path : path.substring(0, query));
     }
 
     @Override

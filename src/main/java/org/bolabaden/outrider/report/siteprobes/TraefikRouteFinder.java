@@ -73,6 +73,22 @@ final class TraefikRouteFinder {
                 .collect(Collectors.groupingBy(Router::shortName));
     }
 
+    /** Returns all that {@link #of} reads beside the service and its {@link #fatesOf fates}. */
+    List<?> sharedInputs() {
+        return List.of(
+                traefik,
+                templates,
+                running.settings(),
+                running.registry().nodes(),
+                running.registry().discovery());
+    }
+
+    List<Optional<Fate>> fatesOf(ProbedService visited) {
+        return visited.hosts()
+                .map(host -> Optional.ofNullable(fates.get(List.of(visited.name(), host))))
+                .toList();
+    }
+
     Stream<ProxyRoute> of(ProbedService visited) {
         List<String> hosts = visited.hosts().toList();
         return hosts.isEmpty()

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -15,6 +16,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 
 /**
  * The routers that a running Traefik has, Outrider's own included, and which of them gets a visitor's request. Pure.
@@ -24,13 +26,36 @@ final class TraefikRouterMatcher {
 
     private final Map<String, List<Entry>> byHost = new HashMap<>();
     private final List<Entry> wide = new ArrayList<>();
-    private final TraefikConfig traefik;
+    private final List<Router> tcpCatchAlls;
+    private final Kept kept;
 
-    private record Entry(Router router, Rule rule, List<HostNameOrWildcard> patterns) {
+    /** A router with what the index needs of it. It is equal only to itself, and lasts as long as the router is unchanged. */
+    private static final class Entry {
+        final Router router;
+        final Rule rule;
+        final Set<String> hosts;
+        final boolean own;
+        final boolean root;
+        final boolean wide;
+        final int priority;
+        final List<HostNameOrWildcard> patterns;
 
-        Entry(Router router, Rule rule) {
-            this(router, rule, router.isOwn() ? List.of() : HostPatterns.in(rule));
+        Entry(Router router) {
+            this.router = router;
+            rule = router.rule().orElseGet(() -> Rule.readOrGuess(router.ruleText()));
+            hosts = Set.copyOf(rule.hosts());
+            own = router.isOwn();
+            root = router.parentRefs().isEmpty();
+            wide = router.enabled() && router.rule().isPresent() && rule.takesUnnamedHosts();
+            priority = router.priority();
+            patterns = own ? List.of() : HostPatterns.in(rule);
         }
+    }
+
+    /** The work of the last matcher, which spares the next one the routers and the names that have not changed. Not thread-safe. */
+    static final class Kept {
+        private final KeyedMemoizer<String, Entry> entries = new KeyedMemoizer<>();
+        private final KeyedMemoizer<ServedHostName, Fate> fates = new KeyedMemoizer<>();
     }
 
     /** An entry point with or without TLS. Routers with TLS do not compete with those without. */
@@ -74,27 +99,33 @@ final class TraefikRouterMatcher {
         record Unknown() implements Fate {}
     }
 
-    /** Indexes the HTTP routers by host. The TCP routers are taken from the configuration. */
-    TraefikRouterMatcher(Collection<Router> routers, TraefikConfig traefik) {
-        this.traefik = traefik;
+    /** Indexes the HTTP routers by host. The TCP routers are taken from the configuration. The last matcher of that memory must not be used again. */
+    TraefikRouterMatcher(Collection<Router> routers, TraefikConfig traefik, Kept kept) {
+        this.kept = kept;
+        this.tcpCatchAlls = traefik.tcp().routers().values().stream()
+                .filter(router -> router.enabled() && router.ruleText().strip().equals("HostSNI(`*`)"))
+                .toList();
+        kept.entries.begin(List.of());
         for (Router router : routers) {
-            if (router.parentRefs().isEmpty()) {
-                Entry entry = new Entry(router, router.rule().orElseGet(() -> Rule.readOrGuess(router.ruleText())));
-                entry.rule
-                        .hosts()
-                        .forEach(host -> byHost.computeIfAbsent(host, _ -> new ArrayList<>())
-                                .add(entry));
-                if (router.enabled() && router.rule().isPresent() && entry.rule.takesUnnamedHosts()) {
+            Entry entry = kept.entries.of(router.name(), router, () -> new Entry(router));
+            if (entry.root) {
+                entry.hosts.forEach(host ->
+                        byHost.computeIfAbsent(host, _ -> new ArrayList<>()).add(entry));
+                if (entry.wide) {
                     wide.add(entry);
                 }
             }
         }
+        kept.fates.begin(List.of(wide, tcpCatchAlls));
     }
 
     Fate fate(ServedHostName name) {
-        List<Entry> named = Stream.concat(
-                        byHost.getOrDefault(name.host(), List.of()).stream(),
-                        wide.stream().filter(entry -> hasByPattern(entry, name)))
+        List<Entry> ofHost = byHost.getOrDefault(name.host(), List.of());
+        return kept.fates.of(name, ofHost, () -> fate(name, ofHost));
+    }
+
+    private Fate fate(ServedHostName name, List<Entry> ofHost) {
+        List<Entry> named = Stream.concat(ofHost.stream(), wide.stream().filter(entry -> hasByPattern(entry, name)))
                 .distinct()
                 .toList();
         List<Entry> fitting = named.stream()
@@ -103,7 +134,7 @@ final class TraefikRouterMatcher {
         // The path "/" may be a mere default, used when the host's rules name no path. So if no router matches "/",
         // consider all routers of the host.
         List<Router> own = (fitting.isEmpty() && name.path().equals("/") ? named : fitting)
-                .stream().map(Entry::router).toList();
+                .stream().map(entry -> entry.router).toList();
         List<Router> working = own.stream().filter(Router::enabled).toList();
         List<Router> serving = working.stream()
                 .filter(router -> !router.service().equals(NO_SERVICE))
@@ -126,7 +157,7 @@ final class TraefikRouterMatcher {
     /** Returns true for a router that serves a discovered route by a pattern: the label's, or Outrider's in its place. */
     private static boolean hasByPattern(Entry entry, ServedHostName name) {
         return name.route()
-                .filter(route -> entry.router.isOwn()
+                .filter(route -> entry.own
                         ? route.host().isPattern()
                                 && entry.router.service().matches(Pattern.quote(name.service()) + "[:@].*")
                         : entry.patterns.contains(
@@ -162,8 +193,8 @@ final class TraefikRouterMatcher {
                 .max(Comparator.comparingInt(Router::priority))
                 .orElseThrow();
         return tcpCatchAll(entrance)
-                .or(() -> wideOnes(name)
-                        .filter(router -> entrance.has(router) && router.priority() > best.priority())
+                .or(() -> wideOnes(name, best.priority())
+                        .filter(entrance::has)
                         .max(Comparator.comparingInt(Router::priority))
                         .filter(router -> (!router.isOwn() || passesOn(router)) && !leadsTo(router, routers, name)))
                 .<Fate>map(Fate.Taken::new)
@@ -175,9 +206,8 @@ final class TraefikRouterMatcher {
      * any HTTP router sees them.
      */
     private Optional<Router> tcpCatchAll(Entrance entrance) {
-        return traefik.tcp().routers().values().stream()
-                .filter(router -> !entrance.tls() && router.enabled() && entrance.has(router))
-                .filter(router -> router.ruleText().strip().equals("HostSNI(`*`)"))
+        return tcpCatchAlls.stream()
+                .filter(router -> !entrance.tls() && entrance.has(router))
                 .findFirst();
     }
 
@@ -186,7 +216,7 @@ final class TraefikRouterMatcher {
      * router of its own for such a host.
      */
     private Fate byPattern(ServedHostName name) {
-        List<Router> routers = wideOnes(name)
+        List<Router> routers = wideOnes(name, Integer.MIN_VALUE)
                 .filter(router -> leadsTo(router, List.of(), name))
                 .toList();
         return entrances(routers, name).stream()
@@ -195,15 +225,16 @@ final class TraefikRouterMatcher {
                 .orElse(new Fate.Unknown());
     }
 
-    private Stream<Router> wideOnes(ServedHostName name) {
+    private Stream<Router> wideOnes(ServedHostName name, int abovePriority) {
         return wide.stream()
+                .filter(entry -> entry.priority > abovePriority)
                 .filter(entry -> switch (entry.rule.answer(name.host(), name.path())) {
                     case YES -> true;
                     case PERHAPS -> passesOn(entry.router);
                     case NO -> false;
                 })
-                .filter(entry -> !entry.rule.hosts().contains(name.host()))
-                .map(Entry::router);
+                .filter(entry -> !entry.hosts.contains(name.host()))
+                .map(entry -> entry.router);
     }
 
     /** Returns true for Outrider's router that gives visitors to another node. Its conditions on headers hold for every visitor. */

@@ -3,11 +3,11 @@ package org.bolabaden.outrider.report.siteprobes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -31,18 +31,16 @@ final class TraefikRoutingMonitor {
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
     // The pause is ten times as long as the last reading, since thousands of routers cost Traefik tenths of a second.
     private static final int SHARE = 10;
-    // A fault counts only after this time, since Traefik loads a changed file after up to 2 s
-    // (providersThrottleDuration).
-    private static final Duration LASTING = Duration.ofSeconds(3);
     private static final Duration BETWEEN_OLD_FAULTS = Duration.ofSeconds(3);
 
     private final LiveRouterQuery source;
     private final TraefikProbeRateLimiter budget;
+    private final TraefikRouterMatcher.Kept matched = new TraefikRouterMatcher.Kept();
+    private final RoutingFaultDelay delay = new RoutingFaultDelay();
     private List<ServedHostName> names = List.of();
     private @Nullable TraefikConfig traefik;
     private Map<ServedHostName, Fate> fates = Map.of();
     private volatile Set<String> routed = Set.of();
-    private Map<ServedHostName, Deadline> faultFrom = Map.of();
     private Map<ServedHostName, RequestPathStepFault> faults = Map.of();
     private Set<String> toPass = Set.of();
     private Map<String, Boolean> passed = Map.of();
@@ -50,6 +48,7 @@ final class TraefikRoutingMonitor {
     private Deadline earliestReading = Deadline.now();
     private Deadline latestReading = Deadline.now();
     private long fileModified;
+    private Instant fileChangedAt = monotonicTime();
     private Deadline fileLoaded = Deadline.now();
     private boolean readSinceFileLoaded;
 
@@ -73,12 +72,13 @@ final class TraefikRoutingMonitor {
         long modified = file.toFile().lastModified();
         if (modified != fileModified) {
             fileModified = modified;
-            fileLoaded = Deadline.after(LASTING);
+            fileChangedAt = monotonicTime();
+            fileLoaded = Deadline.after(RoutingFaultDelay.LOADING);
             readSinceFileLoaded = false;
         }
         boolean changed =
                 !passedOn.equals(toPass) || !wanted.equals(names) || traefik == null || now.http() != traefik.http();
-        boolean due = changed || !readSinceFileLoaded || faultFrom.size() > faults.size() || latestReading.hasPassed();
+        boolean due = changed || !readSinceFileLoaded || delay.isAnyPending() || latestReading.hasPassed();
         if (due && earliestReading.hasPassed()) {
             toPass = passedOn;
             read(wanted, now, file);
@@ -97,7 +97,7 @@ final class TraefikRoutingMonitor {
         names = wanted;
         traefik = reading.isPresent() || needless ? now : null;
         Map<ServedHostName, Fate> found = new LinkedHashMap<>();
-        reading.map(one -> new TraefikRouterMatcher(one.routers(), now))
+        reading.map(one -> new TraefikRouterMatcher(one.routers(), now, matched))
                 .ifPresent(table -> wanted.forEach(name -> found.put(name, table.fate(name))));
         fates = found;
         routed = found.entrySet().stream()
@@ -113,25 +113,21 @@ final class TraefikRoutingMonitor {
     }
 
     private void judge(TraefikConfig now, Path file) {
-        Map<ServedHostName, Deadline> wrong = new LinkedHashMap<>();
-        fates.forEach((name, fate) -> {
-            if (!(fate instanceof Fate.Routed)) {
-                wrong.put(name, faultFrom.getOrDefault(name, Deadline.after(LASTING)));
-            }
-        });
-        faultFrom = wrong;
+        Set<ServedHostName> wrong = delay.faulty(fates, fileChangedAt, monotonicTime());
         String text = wrong.isEmpty() ? "" : HostToRegexpRewriter.withoutExceptions(text(file));
         RoutingFaults routingFaults = new RoutingFaults(
                 file, host -> HostToRegexpRewriter.hasRuleFor(host, text), now.unreadableFiles(), budget.answersLate());
         Map<ServedHostName, RequestPathStepFault> lasting = new LinkedHashMap<>();
-        wrong.forEach((name, from) -> {
-            if (from.hasPassed()) {
-                routingFaults
-                        .of(name, Objects.requireNonNull(fates.get(name)))
-                        .ifPresent(fault -> lasting.put(name, fault));
+        fates.forEach((name, fate) -> {
+            if (wrong.contains(name)) {
+                routingFaults.of(name, fate).ifPresent(fault -> lasting.put(name, fault));
             }
         });
         faults = lasting;
+    }
+
+    private static Instant monotonicTime() {
+        return Instant.EPOCH.plusNanos(System.nanoTime());
     }
 
     private static String text(Path file) {
@@ -144,7 +140,7 @@ final class TraefikRoutingMonitor {
 
     /** Returns true if every name was routed at the last reading, and Traefik had loaded its file by then. */
     boolean isAtRest() {
-        return faultFrom.isEmpty() && (readings == 0 || (readSinceFileLoaded && traefik != null));
+        return delay.areAllRouted() && (readings == 0 || (readSinceFileLoaded && traefik != null));
     }
 
     /** Returns how often the routers were read. {@link #secureEntryPoint} changes only with this number. */

@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.report.siteprobes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -19,6 +21,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.verdict.RouteHealthObservation;
+import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 
 /** Gathers the evidence of a simulated node by the product's rules. It stands in for {@link RouteMonitor}'s clock, queue and sockets. */
 public final class SimulatedWays {
@@ -26,6 +29,8 @@ public final class SimulatedWays {
 
     private final Map<String, RouteProbeHistory> records = new LinkedHashMap<>();
     private final Map<String, ClientRequestCounts> counts = new HashMap<>();
+    private final TraefikRouterMatcher.Kept matched = new TraefikRouterMatcher.Kept();
+    private final KeyedMemoizer<ServiceName, List<ProxyRoute>> byService = new KeyedMemoizer<>();
     private Instant now = Instant.EPOCH;
 
     /**
@@ -37,8 +42,15 @@ public final class SimulatedWays {
      */
     public List<RouteHealthObservation> watch(
             PlanToApply update, TraefikConfig labels, TraefikConfig loaded, BiPredicate<String, String> answers) {
-        List<ProxyRoute> ways =
-                ProxyRouteFinder.of(update, Optional.of(traefik(update, labels, loaded)), haproxy(update));
+        List<ProxyRoute> ways = ProxyRouteFinder.of(
+                update, Optional.of(traefik(update, labels, loaded, matched)), haproxy(update), byService);
+        assertThat(ways)
+                .as("the routes that were kept, against those found from nothing")
+                .isEqualTo(ProxyRouteFinder.of(
+                        update,
+                        Optional.of(traefik(update, labels, loaded, new TraefikRouterMatcher.Kept())),
+                        haproxy(update),
+                        new KeyedMemoizer<>()));
         records.keySet().retainAll(ways.stream().map(ProxyRoute::key).toList());
         ways.forEach(way -> records.computeIfAbsent(way.key(), _ -> new RouteProbeHistory(way, now))
                 .follow(way, now));
@@ -79,9 +91,10 @@ public final class SimulatedWays {
                 : SiteProbeResult.of(visit, served ? 200 : 503, _ -> Optional.empty(), "");
     }
 
-    private static TraefikRouteFinder traefik(PlanToApply update, TraefikConfig labels, TraefikConfig loaded) {
+    private static TraefikRouteFinder traefik(
+            PlanToApply update, TraefikConfig labels, TraefikConfig loaded, TraefikRouterMatcher.Kept kept) {
         TraefikRouterMatcher table =
-                new TraefikRouterMatcher(loaded.http().routers().values(), labels);
+                new TraefikRouterMatcher(loaded.http().routers().values(), labels, kept);
         Map<ServedHostName, TraefikRouterMatcher.Fate> fates = new HashMap<>();
         ServedHostName.of(update.plan(), update.running().settings().traefik())
                 .forEach(name -> fates.put(name, table.fate(name)));

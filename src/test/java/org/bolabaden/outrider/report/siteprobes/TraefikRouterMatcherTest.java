@@ -2,7 +2,12 @@ package org.bolabaden.outrider.report.siteprobes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.report.siteprobes.TraefikRouterMatcher.Fate;
@@ -21,9 +26,45 @@ class TraefikRouterMatcherTest {
 
     private static Fate fateIn(String yaml) {
         TraefikConfig config = FileConfigParser.read("routers.yaml", yaml);
-        return new TraefikRouterMatcher(config.http().routers().values(), config)
+        return new TraefikRouterMatcher(config.http().routers().values(), config, new TraefikRouterMatcher.Kept())
                 .fate(new ServedHostName(
                         "shop.example.org", "shop.example.org", "/", true, Set.of("web", "websecure")));
+    }
+
+    @Test
+    void aMatcherThatKeepsItsLastWorkAnswersAsANewOneWhileRoutersComeChangeAndGo() {
+        List<String> rules = List.of(
+                "Host(`a.example.org`)",
+                "Host(`b.example.org`) || Host(`a.example.org`)",
+                "HostRegexp(`^.+$`)",
+                "PathPrefix(`/`) && !Host(`b.example.org`)");
+        List<String> keys = List.of("tls: {}", "tls: {}, priority: 1", "tls: {}, status: disabled", "priority: 99");
+        Map<Integer, String> routers = new TreeMap<>();
+        TraefikRouterMatcher.Kept kept = new TraefikRouterMatcher.Kept();
+        Random random = new Random(1);
+        Set<Class<?>> seen = new HashSet<>();
+        for (int step = 0; step < 500; step++) {
+            int number = random.nextInt(4);
+            routers.put(
+                    number,
+                    "r%d: {rule: '%s', service: s%1$d, entryPoints: [web], %s}"
+                            .formatted(number, rules.get(random.nextInt(4)), keys.get(random.nextInt(4))));
+            routers.remove(random.nextInt(12));
+            String tcp = step % 40 < 35
+                    ? ""
+                    : "tcp: {routers: {all: {rule: 'HostSNI(`*`)', service: s, entryPoints: [web]}}}";
+            TraefikConfig config = FileConfigParser.read(
+                    "routers.yaml", "http: {routers: {" + String.join(", ", routers.values()) + "}}\n" + tcp);
+            var quick = new TraefikRouterMatcher(config.http().routers().values(), config, kept);
+            var anew =
+                    new TraefikRouterMatcher(config.http().routers().values(), config, new TraefikRouterMatcher.Kept());
+            for (String host : List.of("a.example.org", "b.example.org")) {
+                ServedHostName name = new ServedHostName(host, host, "/", true, Set.of("web"));
+                assertThat(quick.fate(name)).as("step %d, %s", step, host).isEqualTo(anew.fate(name));
+                seen.add(quick.fate(name).getClass());
+            }
+        }
+        assertThat(seen).hasSize(Fate.class.getPermittedSubclasses().length);
     }
 
     @Test
