@@ -72,6 +72,7 @@ import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.LibraryLogEventBridge;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.RotatingEventLogFile;
 import org.bolabaden.outrider.support.observe.SharedPrometheusRegistry;
@@ -239,6 +240,7 @@ class SidecarWiring {
             Runnable replan,
             EventLog events) {
         TraefikPoller poller = configuration.poller();
+        MemoizedResult<Map<String, List<String>>> counted = new MemoizedResult<>();
         return new OutlierDetectionStage(
                 new OutlierDetectionStage.Inputs(
                         planned::plan,
@@ -250,7 +252,7 @@ class SidecarWiring {
                         proxies.traefikMetrics()::responses,
                         proxies.traefikMetrics()::readSoon,
                         () -> poller.running()
-                                .map(traefik -> traefik.http().countedServices())
+                                .map(traefik -> counted.of(List.of(traefik.http()), traefik.http()::countedServices))
                                 .orElse(Map.of()),
                         new RouterRequestCounts(proxies.traefikMetrics(), poller),
                         () -> configuration

@@ -46,6 +46,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     private static final Duration PACE = Duration.ofSeconds(1);
+    // A site without failures is judged again after a new plan, and else only to forget its old requests.
+    private static final Duration WITHOUT_FAILURES = Duration.ofSeconds(10);
 
     private final Inputs inputs;
     private final Runnable replan;
@@ -61,6 +63,8 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     private final PoolWeightTrackers pools;
     private final PerServiceExceptionGuard faults;
     private Instant nextWatch = Instant.MIN;
+    private Instant allJudgedAt = Instant.MIN;
+    private long judgedPlan = -1;
     private Instant traefikMovedAt = Instant.EPOCH;
     private volatile NodeSettings.HealthChecks settings = NodeSettings.HealthChecks.DEFAULT;
     private volatile boolean lively;
@@ -194,14 +198,20 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
                 .removeIf(service ->
                         !settings.passive() || !isSite(rotation.services().get(service)));
         asking.keySet().retainAll(watches.keySet());
-        faults.forEach(
-                watches,
-                now,
-                (service, watch) -> judge(
+        boolean all = rotation.sequence() != judgedPlan || !now.isBefore(allJudgedAt.plus(WITHOUT_FAILURES));
+        if (all) {
+            judgedPlan = rotation.sequence();
+            allJudgedAt = now;
+        }
+        faults.forEach(watches, now, (service, watch) -> {
+            if (all || !watch.isSettled(now) || asking.containsKey(service)) {
+                judge(
                         watch,
                         HealthyUndrainedBackends.of(
                                 Objects.requireNonNull(rotation.services().get(service)), inputs.health()::of),
-                        now));
+                        now);
+            }
+        });
         watches.values().removeIf(watch -> watch.isIdle(now));
         publish(OutlierReport.of(watches, now), rotation);
         if (watches.values().stream().anyMatch(watch -> watch.isInAHurry(now))) {

@@ -69,6 +69,7 @@ final class OutlierDetector {
     private Instant apartUntil = Instant.MIN;
     private Ejections allowed = Ejections.ALL;
     private boolean wantsFrontPages;
+    private boolean judged;
     private Optional<SiteWideErrorRate> failing = Optional.empty();
 
     /** Records by how much the backends' counters have grown. */
@@ -99,6 +100,7 @@ final class OutlierDetector {
      * @param needed the backends whose load their twins have refused; none of them is suspected
      */
     void judge(HealthyUndrainedBackends twins, Set<BackendId> needed, Instant now) {
+        judged = true;
         suspicions.keySet().removeAll(needed);
         forgetWhatChecksExplain(twins, now);
         if (recent.hasFailures() || !suspicions.isEmpty() || now.isBefore(middlewareSuspectUntil)) {
@@ -316,6 +318,11 @@ final class OutlierDetector {
     /** Returns true if outlier detection remembers nothing about this service, so that this object can be dropped. */
     boolean isIdle(Instant now) {
         return recent.isEmpty() && isCalm(now);
+    }
+
+    /** Returns true if the last judgement has found nothing, and the next would find nothing either. */
+    boolean isSettled(Instant now) {
+        return judged && isCalm(now) && suspiciousSince.isEmpty() && failing.isEmpty();
     }
 
     /** Returns true if only good outcomes are remembered, so that nothing is to be decided until a counter moves. */

@@ -30,6 +30,7 @@ final class PoolWeightTracker {
     // With fewer requests a second, a step each second is enough.
     private static final double LIVELY = 5;
     private static final Duration FORGOTTEN = Duration.ofMinutes(1);
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(20);
     // Traefik's counters are read, and its file is written, no more often than this.
     private static final Duration TRAEFIKS_DELAY = Duration.ofSeconds(2);
     // Traefik times a pool as a whole. Its servers are counted apart once this many requests have been slow enough to
@@ -296,6 +297,16 @@ final class PoolWeightTracker {
     /** Returns the evidence of an overload in which all checks have timed out too. Slow responses alone may be those of heavier pages. */
     Optional<String> provenOverload() {
         return shares.overloaded().filter(_ -> allBusy);
+    }
+
+    /** Returns true if a step would change nothing: the pool has one backend, which has had no request since the last step. */
+    boolean mayWait(Instant now) {
+        return !several
+                && pending.isEmpty()
+                && pendingInTraefik.isEmpty()
+                && isCalm()
+                && !fillsUp
+                && now.isBefore(steppedAt.plus(LONGEST_WAIT));
     }
 
     /** Returns true if each reading of HAProxy deserves a step. */

@@ -70,8 +70,9 @@ public final class PoolWeightTrackers {
         races.keySet().retainAll(pools.keySet());
         WeightController.Rules rules = new WeightController.Rules(
                 settings.pool().latencyWeights().map(LoadBalancingSettings.LatencyWeights::floor), settings.passive());
+        boolean untroubled = busy.isEmpty() && suspicions.isEmpty();
         faults.forEach(pools, now, (service, pool) -> {
-            if (all || pool.isLively(now)) {
+            if ((all && !(untroubled && pool.mayWait(now))) || pool.isLively(now)) {
                 HealthyUndrainedBackends twins = HealthyUndrainedBackends.of(
                         Objects.requireNonNull(rotation.services().get(service)), inputs.health()::of);
                 endRace(service, pool, now);

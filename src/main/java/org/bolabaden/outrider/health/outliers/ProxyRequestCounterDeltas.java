@@ -22,18 +22,21 @@ final class ProxyRequestCounterDeltas<K> {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private Map<K, Counter> counters = Map.of();
-    private boolean hasReading;
+    private Optional<Map<K, ResponseCounts>> lastReading = Optional.empty();
 
     private record Waiting(Instant at, long requests, long answered) {}
 
     /** Returns the growth of each counter that has any. The first reading only sets the baseline. */
     Map<K, RequestOutcomes> next(Optional<Map<K, ResponseCounts>> reading, Instant now) {
+        if (reading.equals(lastReading) && counters.values().stream().allMatch(Counter::isIdle)) {
+            return Map.of();
+        }
         Map<K, Counter> kept = new HashMap<>();
         Map<K, RequestOutcomes> grown = new HashMap<>();
         reading.orElse(Map.of()).forEach((key, counts) -> {
             Counter counter = counters.get(key);
             if (counter == null || counter.beganAnew(counts)) {
-                counter = new Counter(hasReading ? ResponseCounts.NONE : counts, now);
+                counter = new Counter(lastReading.isPresent() ? ResponseCounts.NONE : counts, now);
             }
             kept.put(key, counter);
             RequestOutcomes growth = counter.next(counts, now);
@@ -42,7 +45,7 @@ final class ProxyRequestCounterDeltas<K> {
             }
         });
         counters = kept;
-        hasReading = reading.isPresent();
+        lastReading = reading.map(Map::copyOf);
         return grown;
     }
 
@@ -63,8 +66,12 @@ final class ProxyRequestCounterDeltas<K> {
                     || counts.abandoned() < last.abandoned();
         }
 
+        boolean isIdle() {
+            return last.waiting() == 0 && overdue == 0;
+        }
+
         RequestOutcomes next(ResponseCounts counts, Instant now) {
-            if (counts.waiting() == 0 && overdue == 0 && counts.equals(last)) {
+            if (isIdle() && counts.equals(last)) {
                 return RequestOutcomes.NONE;
             }
             waiting.add(new Waiting(now, counts.waiting(), counts.answered()));

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
 /**
@@ -31,6 +32,7 @@ final class TraefikRequestsToBackendsMapper {
     private final Map<Backend, Instant> takenOut = new HashMap<>();
     private Map<BackendId, Backend> ready = Map.of();
     private long sequence = -1;
+    private final MemoizedResult<TraefikServiceBackends> mapping = new MemoizedResult<>();
 
     /** The outcomes of the requests that went to any of these backends, which are of one service. */
     record Counted(Set<BackendId> backends, RequestOutcomes outcomes) {}
@@ -46,11 +48,17 @@ final class TraefikRequestsToBackendsMapper {
             Supplier<Map<String, List<String>>> traefik,
             Instant now) {
         follow(rotation, now);
-        TraefikServiceBackends services = new TraefikServiceBackends(rotation, traefik, takenOut.keySet());
+
         Map<String, RequestOutcomes> grown = growth.next(reading, now);
         List<Counted> counted = new ArrayList<>();
-        grown.forEach((name, outcomes) ->
-                services.behind(name).forEach(backends -> counted.add(new Counted(backends, outcomes))));
+        if (!grown.isEmpty()) {
+            Map<String, List<String>> routers = traefik.get();
+            TraefikServiceBackends services = mapping.of(
+                    List.of(sequence, routers, Set.copyOf(takenOut.keySet())),
+                    () -> new TraefikServiceBackends(rotation, () -> routers, takenOut.keySet()));
+            grown.forEach((name, outcomes) ->
+                    services.behind(name).forEach(backends -> counted.add(new Counted(backends, outcomes))));
+        }
         takenOut.values().removeIf(since -> now.isAfter(since.plus(grown.isEmpty() ? LONGEST : LAG)));
         return counted;
     }

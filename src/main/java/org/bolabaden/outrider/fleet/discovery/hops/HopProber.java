@@ -59,6 +59,7 @@ final class HopProber implements AutoCloseable {
     // These two take a time that grows with the square of the number of nodes.
     private final MemoizedResult<Set<String>> hosts = new MemoizedResult<>();
     private final MemoizedResult<Requests> questions = new MemoizedResult<>();
+    private final MemoizedResult<HaproxyForwardingProber.Request> listenerQuestion = new MemoizedResult<>();
     private HaproxyForwardingProber listener;
 
     private record Requests(HopProbeTargets all, Map<NodeEntryPoint, PeerEntryPointProber.Request> ofOwners) {}
@@ -135,7 +136,8 @@ final class HopProber implements AutoCloseable {
         if (!bind.toString().equals(known.listener())) {
             listener = new HaproxyForwardingProber(Set.of(), budgets);
         }
-        listener.run(asked.all().listenerQuestion(bind, results));
+        listener.run(listenerQuestion.of(
+                List.of(asked, bind, results), () -> asked.all().listenerQuestion(bind, results)));
         publish(new HopProbeSnapshot(key, resolved, results, bind.toString(), listener.through(), listener.faults()));
         // An event tells of a HAProxy that has ended, if its socket is known.
         if (owners.allPass()
