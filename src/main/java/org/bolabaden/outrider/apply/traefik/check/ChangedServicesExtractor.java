@@ -25,6 +25,8 @@ final class ChangedServicesExtractor {
     // The middlewares that count a route's hops have the service's name after these prefixes.
     private static final String FIRST_HOP = ":hop1:";
     private static final String SECOND_HOP = ":hop2:";
+    // Routes that share their routers have one service, whose name has this prefix.
+    private static final String JOINED = ":with:";
     // If more definitions than this were removed, the whole file is checked instead of its changed part, since each
     // removed name costs a search of the file.
     private static final int MAX_REMOVED = 50;
@@ -39,7 +41,7 @@ final class ChangedServicesExtractor {
     private record Piece(String section, String name, String text) {
         String owner() {
             int begin = name.startsWith(FIRST_HOP) || name.startsWith(SECOND_HOP) ? name.indexOf(':', 1) + 1 : 0;
-            int colon = name.indexOf(':', begin);
+            int colon = name.indexOf(':', name.startsWith(JOINED, begin) ? begin + JOINED.length() : begin);
             return name.substring(begin, colon < 0 ? name.length() : colon);
         }
     }

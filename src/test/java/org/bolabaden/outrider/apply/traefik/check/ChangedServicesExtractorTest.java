@@ -113,6 +113,14 @@ class ChangedServicesExtractorTest {
     }
 
     @Test
+    void routesThatShareTheirRoutersAreLeftOutWhileTheyStay() {
+        assertThat(ChangedServicesExtractor.of(
+                        services("a", ":with:b") + hop(":with:b"),
+                        services("a", ":with:b", ":with:c") + hop(":with:b") + hop(":with:c")))
+                .hasValue(services("a", ":with:c") + hop(":with:c"));
+    }
+
+    @Test
     void aRouteThatLosesTheMiddlewareOfItsHopIsFound() {
         String routes =
                 services("a", "b").replace("\"b\"\n      middlewares: [", "\"b\"\n      middlewares: [\":hop1:b\", ");
