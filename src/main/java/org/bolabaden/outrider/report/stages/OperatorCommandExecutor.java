@@ -204,6 +204,9 @@ public record OperatorCommandExecutor(SidecarComponents stages, Consumer<Boolean
 
     /** Waits for a new plan, so that the operator's next query shows the change. */
     private void awaitNewPlan() {
+        // The proxies and the peers get the change at once. Only the operator waits for the routing, which may be busy.
+        stages.planner().replan();
+        stages.peers().publishSoon();
         stages.discovery().decideNow();
         stages.peers().publishSoon();
         long outdated = stages.planned().begun();
