@@ -134,7 +134,10 @@ public final class DiscoveryRoutingResult {
                         memory.gone.names().stream().flatMap(gone -> gone.causes(now)),
                         memory.pools.note(served, now).stream(),
                         labelled.taken().stream().map(port -> port.cause(now)),
-                        NodeRenameOrReaddressDiagnostics.of(memory.moves, now))
+                        NodeRenameOrReaddressDiagnostics.of(memory.moves, now),
+                        FleetSizeLimit.of(
+                                state.copies().size() + passed.copies().size(), now)
+                                .stream())
                 .flatMap(Function.identity())
                 .toList();
     }

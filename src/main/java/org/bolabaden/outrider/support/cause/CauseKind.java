@@ -34,6 +34,8 @@ public enum CauseKind implements LowerCaseEnum {
     UNLISTED,
     /** A node's address in the list is wrong. */
     ADDRESS,
+    /** The fleet has more containers than Outrider is made for. */
+    FLEET_SIZE,
 
     // Services
     /** No backend serves. */
