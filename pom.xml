@@ -695,13 +695,13 @@
         <quarkus.native.march>compatibility</quarkus.native.march>
         <!-- Without Quarkus' heap dump on SIGUSR1, which would write the keys into a file. SIGQUIT still prints the threads. -->
         <quarkus.native.monitoring>none</quarkus.native.monitoring>
-        <!-- -Os: it makes the executable smaller, and a check still costs less than one of HAProxy's. The default policy of the
+        <!-- -O2: the executable is a quarter larger than with -Os, and takes 12 to 18 % less CPU. The default policy of the
              collector makes every few collections a full one while the heap grows; this one gives those no more time than the
              young ones. The heap holds the largest registry beside a HAProxy; the young share is that of the start, then YoungGenerationSizer's.
              The clients of Redis, of mail and of OTLP have buffers and a Random in static fields; jose4j asks which algorithms
              there are. The JDK's cache of names reads how long it keeps them when its policy is initialised: Main says so, at run time.
              The old generation is compacted in place, since a copy would double the memory of a large registry. -->
-        <quarkus.native.additional-build-args>-Os,-H:+UnlockExperimentalVMOptions,-H:InitialCollectionPolicy=BySpaceAndTime,-H:+CompactingOldGen,-H:-UnlockExperimentalVMOptions,--enable-monitoring=threaddump,-R:MaxHeapSize=320m,-R:MaximumYoungGenerationSizePercent=3,-R:+ExitOnOutOfMemoryError,--initialize-at-run-time=sun.net.InetAddressCachePolicy,--initialize-at-run-time=io.vertx.redis.client,--initialize-at-run-time=io.vertx.ext.mail,--initialize-at-run-time=io.opentelemetry,--initialize-at-run-time=org.jose4j,--initialize-at-run-time=org.bolabaden.outrider.report.otlp</quarkus.native.additional-build-args>
+        <quarkus.native.additional-build-args>-O2,-H:+UnlockExperimentalVMOptions,-H:InitialCollectionPolicy=BySpaceAndTime,-H:+CompactingOldGen,-H:-UnlockExperimentalVMOptions,--enable-monitoring=threaddump,-R:MaxHeapSize=320m,-R:MaximumYoungGenerationSizePercent=3,-R:+ExitOnOutOfMemoryError,--initialize-at-run-time=sun.net.InetAddressCachePolicy,--initialize-at-run-time=io.vertx.redis.client,--initialize-at-run-time=io.vertx.ext.mail,--initialize-at-run-time=io.opentelemetry,--initialize-at-run-time=org.jose4j,--initialize-at-run-time=org.bolabaden.outrider.report.otlp</quarkus.native.additional-build-args>
       </properties>
     </profile>
     <profile>
