@@ -1,11 +1,13 @@
-"""As much of Docker's API as Traefik and Outrider ask for, with containers that never change."""
+"""As much of Docker's API as Traefik and Outrider ask for, with containers that never stop."""
 
 import contextlib
 import http.server
 import json
+import queue
 import re
 import socketserver
 import threading
+import time
 from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
@@ -34,11 +36,41 @@ class Container:
         return {"Id": self.name, "HostConfig": {"NetworkMode": "bridge"}, "NetworkSettings": network}
 
 
+class Engine:
+    """The containers of one host, and the clients that wait for its events."""
+
+    def __init__(self, containers: list[Container]) -> None:
+        self._containers = list(containers)
+        self._inspected = {f"/containers/{one.name}/json": one.inspected() for one in containers}
+        self._subscribers: list[queue.SimpleQueue[bytes]] = []
+
+    def start(self, container: Container) -> None:
+        self._inspected[f"/containers/{container.name}/json"] = container.inspected()
+        self._containers.append(container)
+        actor = {"ID": container.name, "Attributes": {"name": container.name}}
+        self.tell(json.dumps({"Type": "container", "Action": "start", "Actor": actor, "timeNano": time.time_ns()}).encode() + b"\n")
+
+    def tell(self, event: bytes) -> None:
+        """Sends a line to all subscribers. An empty one ends their streams."""
+        for subscriber in self._subscribers:
+            subscriber.put(event)
+
+    def subscribe(self) -> Iterator[bytes]:
+        events: queue.SimpleQueue[bytes] = queue.SimpleQueue()
+        self._subscribers.append(events)
+        return iter(events.get, b"")
+
+    def answer(self, path: str) -> Any:
+        """Returns None for an unknown path."""
+        if path == "/containers/json":
+            return [one.listed() for one in self._containers]
+        return {"/_ping": "OK", "/version": {"ApiVersion": API_VERSION, "Version": "27.5.1"}}.get(path) or self._inspected.get(path)
+
+
 @contextlib.contextmanager
-def serving(socket: str, containers: list[Container]) -> Iterator[None]:
+def serving(socket: str, containers: list[Container]) -> Iterator[Engine]:
     """Answers at that UNIX socket until the block ends."""
-    answers: dict[str, Any] = {f"/containers/{one.name}/json": one.inspected() for one in containers}
-    answers |= {"/_ping": "OK", "/version": {"ApiVersion": API_VERSION, "Version": "27.5.1"}, "/containers/json": [one.listed() for one in containers]}
+    engine = Engine(containers)
 
     class Handler(http.server.BaseHTTPRequestHandler):
         protocol_version = "HTTP/1.1"
@@ -46,13 +78,15 @@ def serving(socket: str, containers: list[Container]) -> Iterator[None]:
         def do_GET(self) -> None:
             path = re.sub(r"^/v[0-9.]+|\?.*", "", self.path)
             if path == "/events":
+                events = engine.subscribe()
                 self._begin(200, "Transfer-Encoding", "chunked")
-                # No event ever comes. The read ends when the client hangs up.
-                self.rfile.read()
+                for event in events:
+                    self.wfile.write(b"%x\r\n%s\r\n" % (len(event), event))
                 self.close_connection = True
             else:
-                body = json.dumps(answers.get(path, {"message": "not found"})).encode()
-                self._begin(200 if path in answers else 404, "Content-Length", str(len(body)))
+                answer = engine.answer(path)
+                body = json.dumps({"message": "not found"} if answer is None else answer).encode()
+                self._begin(404 if answer is None else 200, "Content-Length", str(len(body)))
                 self.wfile.write(body)
 
         def do_HEAD(self) -> None:
@@ -72,6 +106,7 @@ def serving(socket: str, containers: list[Container]) -> Iterator[None]:
         server.daemon_threads = True
         threading.Thread(target=server.serve_forever, daemon=True).start()
         try:
-            yield
+            yield engine
         finally:
+            engine.tell(b"")
             server.shutdown()

@@ -6,7 +6,7 @@ import json
 import os
 import subprocess
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -145,9 +145,10 @@ class Node(Host):
         return any(host in server.backend and server.address == address and server.in_rotation for server in self.haproxy.servers())
 
 
-def certify(scratch: str) -> None:
+def certify(scratch: str, more_names: Iterable[str] = ()) -> None:
     """Makes the certificate of all nodes."""
     request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=nodes -addext subjectAltName=DNS:*.example.org"
+    request += "".join(f",DNS:{name}" for name in more_names)
     subprocess.run(["openssl", *request.split(), "-keyout", "nodes.key", "-out", "nodes.pem"], cwd=scratch, check=True, capture_output=True)
 
 

@@ -39,7 +39,7 @@ daemon off; master_process off; pid {dir}/nginx.pid; error_log {dir}/nginx.err c
 events {{ worker_connections 4096; }}
 http {{
   access_log {log}; client_body_temp_path {dir}; proxy_temp_path {dir}; fastcgi_temp_path {dir}; uwsgi_temp_path {dir}; scgi_temp_path {dir};
-  server {{ listen {port}; return 200; }}
+  server {{ listen {port}; return 200 "{node}"; }}
   server {{ listen {login}; return 401; }}
 }}
 """
@@ -57,6 +57,8 @@ def _pinned(program: str) -> Path:
 class UsualNode(Host):
     """An installed node with both proxies, a Redis and a Sentinel. The first two have the twins."""
 
+    PROFILES = "edge redis"
+
     def __init__(self, stack: contextlib.ExitStack, lan: Lan, scratch: str, name: str, containers: int, build: outrider.Build) -> None:
         super().__init__(stack, lan, scratch, name)
         self.build = build
@@ -67,11 +69,12 @@ class UsualNode(Host):
         self._sites = twins + [f"site{NODES.index(name)}-{number}" for number in range(own - len(twins))]
         self._backends = containers + len(NODES)
         self.outrider: subprocess.Popen
+        self.docker: dockerapi.Engine
 
     def install(self, shared_secrets: dict[str, str]) -> None:
         """Runs bootstrap.sh with the node's directory as the root, and makes its files usable without containers."""
         nodes = " ".join(f"{node}={self._lan.address(node)}" for node in NODES)
-        options = ["--no-input", "--root", self._directory, "--domain=example.org", "--email=admin@example.org", "--profiles=edge redis"]
+        options = ["--no-input", "--root", self._directory, "--domain=example.org", "--email=admin@example.org", f"--profiles={self.PROFILES}"]
         options += [f"--name={self.name}", f"--address={self.address}", f"--nodes={nodes}", f"--ca-file={self._scratch}/nodes.pem"]
         options += [f"--authority=https://{self._lan.address(PROMETHEUS)}:14000/dir"]
         command = self._lan.on(self.name, str(BUNDLE / "bootstrap.sh"), *options)
@@ -80,7 +83,7 @@ class UsualNode(Host):
             raise Missed(f"bootstrap.sh failed on {self.name}:\n{done.stdout}{done.stderr}")
         for file in [self._etc / "watcher.yaml", self._etc / "traefik/traefik.yml", *self._etc.glob("traefik/dynamic/*")]:
             _replace(file, "|".join(MOUNTS), lambda path: f"{self._directory}/{MOUNTS[path[0]]}")
-        for server in ("redis", "sentinel"):
+        for server in ("redis", "sentinel") if "redis" in self.PROFILES else ():
             _replace(self._state / server / f"{server}.conf", "(?m)^dir /data$", f"dir {self._state / server}")
         # The registry must be the same on all nodes, so its password's path is relative.
         _replace(self._etc / "registry/services.yaml", "/run/secrets/", "secrets/")
@@ -94,10 +97,12 @@ class UsualNode(Host):
 
     def start_applications(self) -> None:
         subprocess.run(self._lan.on(self.name, "ip", "route", "add", "local", "172.17.0.0/16", "dev", "lo"), check=True)
-        text = APPLICATIONS.format(dir=self._directory, log=self.applications_log, port=CONTAINER_PORT, login=LOGIN_PORT)
+        text = APPLICATIONS.format(node=self.name, dir=self._directory, log=self.applications_log, port=CONTAINER_PORT, login=LOGIN_PORT)
         self._start("nginx", ["nginx", "-c", self._write("nginx.conf", text), "-p", self._directory])
-        containers = [_container(number, site) for number, site in enumerate(self._sites)]
-        self._stack.enter_context(dockerapi.serving(str(self._state / "docker-filter/docker.sock"), containers))
+        self.docker = self._stack.enter_context(dockerapi.serving(str(self._state / "docker-filter/docker.sock"), self._containers()))
+
+    def _containers(self) -> list[dockerapi.Container]:
+        return [_container(number, site) for number, site in enumerate(self._sites)]
 
     def start_redis(self) -> None:
         self._start("redis", ["redis-server", str(self._state / "redis/redis.conf")])

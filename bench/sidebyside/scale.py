@@ -1,0 +1,150 @@
+"""What a node costs as the fleet grows: at the start, at rest, and for each new container, beside the Traefik on the same node."""
+
+import itertools
+import os
+import statistics
+import threading
+import time
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import partial
+
+from . import figures, network, outrider, scalefleet
+from .hopfleet import PATIENCE
+from .processes import await_that, cpu_seconds, rss_mib
+from .scalefleet import CLIENT, ScaleNode
+from .usualfleet import NODES
+
+SIZES = [60, 600]
+# The threads reach their longest rest 50 s after the last change, and each application is probed once a minute.
+WARM_UP, REST = 60, 60
+CHANGES, AFTER_A_CHANGE = 5, 5
+DRAINS, BETWEEN_DRAINS = 5, 1.3
+POLL = 0.1
+HOW = (
+    "Three nodes run Traefik, HAProxy and Outrider on the installer's files, in network namespaces. A stand-in for Docker lists the containers. "
+    "Among twenty, four have access control, two share a host by its path, two have two hosts, one is a copy and one uses TLS passthrough. "
+    "One in sixty has a pattern of hosts. All figures are of the first node, while the containers start on the second. The CPU for a new container "
+    f"includes the {AFTER_A_CHANGE} s after it. The drains are made while a container starts each second. "
+    "Each cell has the median of the runs, with their range."
+)
+
+
+@dataclass(frozen=True)
+class _Cpu:
+    """Seconds on a processor."""
+
+    outrider: float
+    traefik: float
+
+    @staticmethod
+    def of(node: ScaleNode) -> "_Cpu":
+        return _Cpu(cpu_seconds(node.outrider.pid), cpu_seconds(node.started["traefik"].pid))
+
+    def figures_since(self, before: "_Cpu", subject: str, divisor: float) -> dict[str, float]:
+        ours, traefiks = self.outrider - before.outrider, self.traefik - before.traefik
+        return {f"CPU {subject}, ms": 1000 * ours / divisor, f"CPU {subject}, times Traefik's": ours / traefiks}
+
+
+def measure(scratch: str, builds: list[outrider.Build], sizes: list[int], runs: int, say: Callable[[str], None]) -> str:
+    if not network.available(lossy=False):
+        return "Left out: it takes root and ip to make network namespaces.\n"
+    columns: dict[str, list[dict[str, float]]] = {}
+    for run, size, build in itertools.product(range(runs), sizes, builds):
+        directory = os.path.join(scratch, f"scale-{build.name}{size}-{run}")
+        os.makedirs(directory)
+        with network.Lan(*NODES, CLIENT) as lan, scalefleet.fleet(lan, directory, build, size) as nodes:
+            measured = _run(nodes, size)
+        column = build.label(f"{size:,} containers")
+        say(f"scale, {column}: " + "; ".join(f"{name} {_number(value)}" for name, value in measured.items()))
+        columns.setdefault(column, []).append(measured)
+    names = next(iter(columns.values()))[0]
+    return figures.table(["", *columns], [[name, *(_cell([one[name] for one in column]) for column in columns.values())] for name in names])
+
+
+def _number(value: float) -> str:
+    return f"{value:,.0f}" if value >= 20 or value == int(value) else f"{value:.1f}" if value >= 3 else f"{value:.2f}"
+
+
+def _cell(values: list[float]) -> str:
+    low, high = _number(min(values)), _number(max(values))
+    return _number(statistics.median(values)) + ("" if low == high else f" ({low} to {high})")
+
+
+def _run(nodes: list[ScaleNode], containers: int) -> dict[str, float]:
+    first, second = nodes[:2]
+    measured = {"from the start until all sites are served, s": _start(nodes, containers)}
+    time.sleep(WARM_UP)
+    before = _Cpu.of(first)
+    time.sleep(REST)
+    rested = _Cpu.of(first)
+    waits = [_add_container(f"new{number}", second, first) for number in range(CHANGES)]
+    measured |= rested.figures_since(before, "for a second at rest", REST) | _Cpu.of(first).figures_since(rested, "for a new container", CHANGES)
+    return measured | {
+        "until another node serves it, median s": statistics.median(waits),
+        "memory without the executable's pages, MiB": rss_mib(first.outrider.pid, "RssAnon"),
+        f"until HAProxy has a drain, slowest of {DRAINS}, s": max(_drain_among_changes(first, second)),
+        "`front_door_failed` on all nodes": sum(node.warnings("front_door_failed") for node in nodes),
+    }
+
+
+def _serves(node: ScaleNode, site: str, owner: str) -> bool:
+    return node.answering_node(site) == owner
+
+
+def _start(nodes: list[ScaleNode], containers: int) -> float:
+    began = time.monotonic()
+    for node in nodes:
+        node.start_traefik()
+        node.start_outrider()
+    for node in nodes:
+        node.start_haproxy()
+    for site in scalefleet.last_plain_sites(containers):
+        owner = NODES[int(site.removeprefix("app")) % len(NODES)]
+        await_that(f"{nodes[0].name} serves {site}", partial(_serves, nodes[0], site, owner), 4 * PATIENCE, nodes[0].outrider, 2 * POLL)
+    return time.monotonic() - began
+
+
+def _add_container(site: str, owner: ScaleNode, other: ScaleNode) -> float:
+    began = time.monotonic()
+    owner.start_container(site)
+    await_that(f"{other.name} serves {site}", partial(_serves, other, site, owner.name), PATIENCE, other.outrider, 2 * POLL)
+    waited = time.monotonic() - began
+    time.sleep(AFTER_A_CHANGE)
+    return waited
+
+
+def _drain_among_changes(node: ScaleNode, busy: ScaleNode) -> list[float]:
+    done = threading.Event()
+
+    def start_containers() -> None:
+        for number in range(int(DRAINS * PATIENCE)):
+            busy.start_container(f"more{number}")
+            if done.wait(1):
+                return
+
+    changes = threading.Thread(target=start_containers)
+    changes.start()
+    try:
+        return [_drain(node, busy.address) for _ in range(DRAINS)]
+    finally:
+        done.set()
+        changes.join()
+
+
+def _drain(node: ScaleNode, address: str) -> float:
+    """Drains one copy of a site, and returns the time from the start of the command until the node's HAProxy spares that copy."""
+    host = scalefleet.pool_on_the_other_nodes()
+    target = f"{host}/{address}:443"
+
+    def is_in_rotation() -> bool:
+        return any(server.backend.endswith(f":{host}") and server.address == address and server.in_rotation for server in node.haproxy.servers())
+
+    await_that(f"HAProxy has {target}", is_in_rotation, PATIENCE, node.outrider, POLL)
+    time.sleep(BETWEEN_DRAINS)
+    began = time.monotonic()
+    with node.command("drain", target):
+        await_that(f"HAProxy spares {target}", lambda: not is_in_rotation(), PATIENCE, node.outrider, POLL / 5)
+        waited = time.monotonic() - began
+    with node.command("undrain", target):
+        return waited
