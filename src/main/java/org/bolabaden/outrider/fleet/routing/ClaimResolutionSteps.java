@@ -20,6 +20,7 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughReplicas;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoutes;
+import org.bolabaden.outrider.fleet.discovery.services.RouteServices;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.fleet.election.ElectionOutcome;
 import org.bolabaden.outrider.fleet.missing.FleetMissingServiceNotices;
@@ -83,16 +84,23 @@ record ClaimResolutionSteps(
             ElectedActiveBackendApplier turns) {
         DiscoveredServicesMergeResult.Input known = new DiscoveredServicesMergeResult.Input(
                 moves.offers(), own.containers(), choices.known(), facts.own().authorities(), turns.nodes());
-        return steps.of(
-                ConfigWithDiscoveredServices.class, List.of(labelled.files(), choices, owners, known, turns), () -> {
-                    Registry registry = labelled.files().registry();
-                    FleetWideRoutes routes = FleetWideRoutes.of(owners.routes(), owners.ownership(), registry);
-                    DiscoveredServicesMergeResult shared = turns.addTo(
-                            DiscoveredServicesMergeResult.of(files.settings(), registry, known, choices, routes),
-                            labelled.names());
-                    return ConfigWithDiscoveredServices.of(
-                            labelled.files(), known, choices, shared, memory.state, facts.now());
-                });
+        Registry registry = labelled.files().registry();
+        RouteServices services = steps.after(
+                RouteServices.class,
+                List.of(labelled.files(), choices, owners, known),
+                last -> new RouteServices(
+                        files.settings(),
+                        registry,
+                        known,
+                        choices,
+                        FleetWideRoutes.of(owners.routes(), owners.ownership(), registry),
+                        last));
+        return steps.of(ConfigWithDiscoveredServices.class, List.of(services, turns), () -> {
+            DiscoveredServicesMergeResult shared = turns.addTo(
+                    DiscoveredServicesMergeResult.of(files.settings(), registry, known, choices, services),
+                    labelled.names());
+            return ConfigWithDiscoveredServices.of(labelled.files(), known, choices, shared, memory.state, facts.now());
+        });
     }
 
     PassthroughRouting passed(

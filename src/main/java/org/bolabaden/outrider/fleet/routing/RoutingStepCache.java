@@ -4,6 +4,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -57,6 +59,15 @@ final class RoutingStepCache {
         }
         now.put(step, new Result(inputs, value));
         return step.cast(value);
+    }
+
+    /** Does the same for a step that can take the unchanged parts of its last result. */
+    <T> T after(Class<T> step, List<?> inputs, Function<Optional<T>, T> computation) {
+        return of(
+                step,
+                inputs,
+                () -> computation.apply(
+                        Optional.ofNullable(before.byStep.get(step)).map(last -> step.cast(last.value()))));
     }
 
     Kept kept() {

@@ -35,7 +35,9 @@ public record HostNameOrWildcard(String text) implements Comparable<HostNameOrWi
 
     /** Returns true if that name is this one, or lies at any depth below this pattern. It may be a pattern too, and is in lower case. */
     public boolean covers(String name) {
-        return isPattern() ? name.endsWith(text.substring(1)) : text.equals(name);
+        return isPattern()
+                ? name.regionMatches(name.length() - text.length() + 1, text, 1, text.length() - 1)
+                : text.equals(name);
     }
 
     /** Returns a usual name of this host, which is also that of its service: {@code wildcard.apps.example.org} for a pattern. */

@@ -52,6 +52,16 @@ public record HopProtocolSelector(
         return new HopProtocolSelector(self, offers, nodes, other);
     }
 
+    /** Returns these choices without the routes of named hosts, of which they are independent for any one route. */
+    public HopProtocolSelector withoutNamedHosts() {
+        Map<NodeName, NodeRouteAdvertisement> left = new TreeMap<>(offers);
+        left.replaceAll((_, said) -> said.withoutRoutes()
+                .withRoutes(said.routes().stream()
+                        .filter(route -> route.host().isPattern())
+                        .toList()));
+        return new HopProtocolSelector(self, left, nodes, known);
+    }
+
     private static boolean redirects(@Nullable NodeRouteAdvertisement offers) {
         return offers != null && offers.entryPoints().redirects();
     }

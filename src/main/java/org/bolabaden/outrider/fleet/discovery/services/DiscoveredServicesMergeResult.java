@@ -4,14 +4,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServicesYamlSection;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
@@ -67,39 +65,25 @@ public record DiscoveredServicesMergeResult(
      * @param files the registry of services.yaml, with the services of Outrider's own labels
      */
     public static DiscoveredServicesMergeResult of(
-            NodeSettings settings, Registry files, Input known, HopProtocolSelector hops, FleetWideRoutes all) {
+            NodeSettings settings, Registry files, Input known, HopProtocolSelector hops, RouteServices services) {
         HostNameOwnershipRules owners = new HostNameOwnershipRules(files, known.nodes());
-        RejectedHostClaimHandler refused = new RejectedHostClaimHandler(hops.self(), all.routes(), all.refused());
-        Map<HostNameOrWildcard, FleetRoutersForHostName> hosts =
-                FleetRoutersForHostName.byHost(hops.self(), hops.offers());
-        refused.removeFrom(hosts);
-        TcpRouterHosts tcp = TcpRouterHosts.of(hops.self(), hops.offers(), hosts);
-        HostPatternExclusions patterns = new HostPatternExclusions(hops.self(), hops.offers(), files, all.refused());
+        FleetWideRoutes all = services.all;
+        RejectedHostClaimHandler refused = services.refused;
+        Map<HostNameOrWildcard, FleetRoutersForHostName> hosts = services.hosts;
+        TcpRouterHosts tcp = services.tcp;
+        HostPatternExclusions patterns = services.patterns;
         List<UnforwardablePeerRoute> yielded = new ArrayList<>();
         Map<ServiceName, Service> discovered = new LinkedHashMap<>();
         List<FleetWideRoute> routes = new ArrayList<>();
         List<UnforwardablePeerRoute> unserved =
                 new ArrayList<>(refused.unserved().toList());
-        for (FleetWideRoute shared : all.routes()) {
-            List<ForwardingRouterSettings> variants = new ArrayList<>();
-            FleetRoutersForHostName host =
-                    Objects.requireNonNull(hosts.get(shared.route().host()));
-            tcp.unserved(hops.self(), shared).forEach(yielded::add);
-            for (EntryPointScheme scheme : EntryPointScheme.values()) {
-                if (tcp.take(shared.route().host(), scheme)) {
-                    continue;
-                }
-                RouteForwardingPlanner choice = new RouteForwardingPlanner(hops, shared, scheme, host, patterns);
-                choice.variant()
-                        .ifPresentOrElse(variants::add, () -> choice.unserved().ifPresent(unserved::add));
-            }
-            if (!variants.isEmpty()) {
-                routes.add(shared);
-                discovered.put(
-                        shared.name(),
-                        new FleetWideRouteServiceBuilder(settings, files.discovery(), hops, known.containers(), host)
-                                .of(shared, variants));
-            }
+        for (RouteServices.Planned planned : services.planned()) {
+            tcp.unserved(hops.self(), planned.route()).forEach(yielded::add);
+            unserved.addAll(planned.unserved());
+            planned.service().ifPresent(service -> {
+                routes.add(planned.route());
+                discovered.put(service.name(), service);
+            });
         }
         Stream<NodeForwardingConfig.Closed> shadows = hosts.entrySet().stream()
                 .filter(host -> !host.getValue().home().isEmpty()
@@ -118,7 +102,8 @@ public record DiscoveredServicesMergeResult(
         unserved.addAll(yielded);
         NodeForwardingConfig forwarding = forwarding(settings, hops, closed, known)
                 .withWaysBack(new SpilloverRoutes(settings, hops, known.containers()).of(routes, discovered));
-        return new DiscoveredServicesMergeResult(routes, unserved, all.refused(), with(files, discovered, forwarding));
+        return new DiscoveredServicesMergeResult(
+                routes, unserved, all.refused(), with(files, discovered, services, forwarding));
     }
 
     /** An open pattern that cannot be passed on leaves its requests to the lower routers, as it does while it is not shared. */
@@ -181,7 +166,10 @@ public record DiscoveredServicesMergeResult(
     }
 
     private static Registry with(
-            Registry files, Map<ServiceName, Service> discovered, NodeForwardingConfig forwarding) {
+            Registry files,
+            Map<ServiceName, Service> discovered,
+            RouteServices services,
+            NodeForwardingConfig forwarding) {
         if (discovered.isEmpty()
                 && forwarding.listener().isEmpty()
                 && forwarding.closed().isEmpty()) {
@@ -193,12 +181,10 @@ public record DiscoveredServicesMergeResult(
                 .forEach(service -> all.put(service.name(), service));
         all.putAll(discovered);
         files.services().forEach(all::putIfAbsent);
-        // This fingerprint of the discovered services hashes their texts, not the objects, so that it is equal in every
-        // process.
-        int mark = forwarding.toString().hashCode();
-        for (Service service : discovered.values()) {
-            mark = 31 * mark + (service.name() + " " + service.route() + service.backends()).hashCode();
-        }
+        int mark = services.planned().stream()
+                .filter(planned -> planned.service().isPresent())
+                .mapToInt(RouteServices.Planned::fingerprint)
+                .reduce(forwarding.toString().hashCode(), (before, next) -> 31 * before + next);
         return files.with(all, Integer.toHexString(mark)).with(forwarding);
     }
 }

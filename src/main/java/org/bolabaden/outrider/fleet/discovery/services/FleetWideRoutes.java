@@ -129,10 +129,10 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
 
     /** Names a route's service: by the host alone if the route takes all of it, and else by host and router. */
     private static ServiceName name(AdvertisedRoute route, Set<ServiceName> taken) {
-        String router = route.router().replaceFirst("@[^@]*$", "").replaceAll("[^A-Za-z0-9.-]", "-");
         if (route.whole() && !taken.contains(shortened(route.host().sample()))) {
             return shortened(route.host().sample());
         }
+        String router = route.router().replaceFirst("@[^@]*$", "").replaceAll("[^A-Za-z0-9.-]", "-");
         return Optional.of(shortened(route.host().sample() + "_" + router))
                 .filter(name -> !taken.contains(name))
                 .orElseGet(() -> shortened(route.host().sample() + "_"

@@ -199,7 +199,12 @@ public final class SharedServicesFixture {
             NodeSettings settings, Registry files, DiscoveredServicesMergeResult.Input known, Instant now) {
         HopProtocolSelector choices = HopProtocolSelector.of(settings, files, known.offers(), known.hops());
         HostNameOwners owners = Offers.owners(files, choices.offers(), Map.of(), known.nodes(), now);
+        FleetWideRoutes routes = FleetWideRoutes.of(owners.routes(), owners.ownership(), files);
         return DiscoveredServicesMergeResult.of(
-                settings, files, known, choices, FleetWideRoutes.of(owners.routes(), owners.ownership(), files));
+                settings,
+                files,
+                known,
+                choices,
+                new RouteServices(settings, files, known, choices, routes, Optional.empty()));
     }
 }

@@ -1,0 +1,129 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.ForwardingRouterSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.hops.HopProtocolSelector;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteUpstreamContainer;
+import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+
+/**
+ * The service of each shared route, or why this node has none. Immutable and pure.
+ *
+ * <p>The route of a named host is planned from its own host's routers, and from {@link HopProtocolSelector#withoutNamedHosts}. So it cannot
+ * depend on another name, and keeps its service while those inputs are equal. A pattern depends on the names below it, and is always planned.
+ */
+public final class RouteServices {
+    final FleetWideRoutes all;
+    final Map<HostNameOrWildcard, FleetRoutersForHostName> hosts;
+    final RejectedHostClaimHandler refused;
+    final TcpRouterHosts tcp;
+    final HostPatternExclusions patterns;
+
+    private final NodeSettings settings;
+    private final DiscoveryRules rules;
+    private final HopProtocolSelector hops;
+    private final Map<String, RouteUpstreamContainer> containers;
+    private final Map<ServiceName, Planned> byName = new LinkedHashMap<>();
+
+    /**
+     * What has become of one route.
+     *
+     * @param service empty if this node serves the route at no entry point
+     * @param fingerprint a hash of the service's texts, and not of its objects, so that it is equal in every process
+     */
+    record Planned(
+            FleetWideRoute route,
+            List<?> inputs,
+            Optional<Service> service,
+            List<UnforwardablePeerRoute> unserved,
+            int fingerprint) {}
+
+    /**
+     * Plans all routes.
+     *
+     * @param files the registry of services.yaml, with the services of Outrider's own labels
+     * @param before the last result, which saves work and does not change this one
+     */
+    public RouteServices(
+            NodeSettings settings,
+            Registry files,
+            DiscoveredServicesMergeResult.Input known,
+            HopProtocolSelector fleet,
+            FleetWideRoutes all,
+            Optional<RouteServices> before) {
+        this.all = all;
+        this.settings = settings;
+        this.rules = files.discovery();
+        this.hops = fleet.withoutNamedHosts();
+        this.containers = known.containers();
+        this.refused = new RejectedHostClaimHandler(fleet.self(), all.routes(), all.refused());
+        this.hosts = FleetRoutersForHostName.byHost(fleet.self(), fleet.offers());
+        refused.removeFrom(hosts);
+        this.tcp = TcpRouterHosts.of(fleet.self(), fleet.offers(), hosts);
+        this.patterns = new HostPatternExclusions(fleet.self(), fleet.offers(), files, all.refused());
+        Map<ServiceName, Planned> kept =
+                before.filter(this::hasSameRulesAs).map(last -> last.byName).orElse(Map.of());
+        all.routes()
+                .forEach(route ->
+                        byName.put(route.name(), planned(route, Optional.ofNullable(kept.get(route.name())))));
+    }
+
+    private boolean hasSameRulesAs(RouteServices other) {
+        return settings.equals(other.settings) && rules.equals(other.rules) && hops.equals(other.hops);
+    }
+
+    private Planned planned(FleetWideRoute shared, Optional<Planned> last) {
+        HostNameOrWildcard name = shared.route().host();
+        FleetRoutersForHostName host = Objects.requireNonNull(hosts.get(name));
+        List<EntryPointScheme> schemes = Stream.of(EntryPointScheme.values())
+                .filter(scheme -> !tcp.take(name, scheme))
+                .toList();
+        Optional<RouteUpstreamContainer> container =
+                Optional.ofNullable(shared.owners().get(hops.self())).map(own -> containers.get(own.key()));
+        // The owners' order counts, which the equality of their map leaves out.
+        List<?> inputs = List.of(shared, shared.nodes(), host, schemes, container);
+        return last.filter(known -> !name.isPattern() && known.inputs().equals(inputs))
+                .map(known -> new Planned(shared, inputs, known.service(), known.unserved(), known.fingerprint()))
+                .orElseGet(() -> plan(shared, inputs, host, schemes));
+    }
+
+    private Planned plan(
+            FleetWideRoute shared, List<?> inputs, FleetRoutersForHostName host, List<EntryPointScheme> schemes) {
+        List<ForwardingRouterSettings> variants = new ArrayList<>();
+        List<UnforwardablePeerRoute> unserved = new ArrayList<>();
+        for (EntryPointScheme scheme : schemes) {
+            RouteForwardingPlanner choice = new RouteForwardingPlanner(hops, shared, scheme, host, patterns);
+            choice.variant()
+                    .ifPresentOrElse(variants::add, () -> choice.unserved().ifPresent(unserved::add));
+        }
+        if (variants.isEmpty()) {
+            return new Planned(shared, inputs, Optional.empty(), unserved, 0);
+        }
+        Service service =
+                new FleetWideRouteServiceBuilder(settings, rules, hops, containers, host).of(shared, variants);
+        return new Planned(
+                shared,
+                inputs,
+                Optional.of(service),
+                unserved,
+                (service.name() + " " + service.route() + service.backends()).hashCode());
+    }
+
+    /** Returns the routes in the order of their names. */
+    Collection<Planned> planned() {
+        return byName.values();
+    }
+}
