@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.simulation.routing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -44,6 +46,7 @@ final class SimulatedOutputs {
     private final SimulatedFleet fleet;
     private final Instant begun;
     private final SimulatedVerdict verdict;
+    private final TemplateModelBuilder.Kept models = new TemplateModelBuilder.Kept();
 
     private Map<BackendId, BackendVerdict> verdicts = Map.of();
     private Optional<Wanted> toRender = Optional.empty();
@@ -164,8 +167,14 @@ final class SimulatedOutputs {
     private ProxyDirectory.Rendered render(Wanted wanted) {
         NodeSettings settings = machine.files.settings();
         Plan plan = plan(wanted);
-        TemplateModel model = TemplateModelBuilder.of(settings, "simulated", plan, machine.state.traefik)
+        TemplateModel model = TemplateModelBuilder.of(settings, "simulated", plan, machine.state.traefik, models)
                 .apply(settings.templates().getFirst());
+        if (fleet.checksKeptResults()) {
+            assertThat(model)
+                    .as("the model that was kept, against one made from nothing")
+                    .isEqualTo(TemplateModelBuilder.of(settings, "simulated", plan, machine.state.traefik)
+                            .apply(settings.templates().getFirst()));
+        }
         return new ProxyDirectory.Rendered(RenderedTraefikFile.of(model), model.hop(), ready(plan), wanted.seen());
     }
 

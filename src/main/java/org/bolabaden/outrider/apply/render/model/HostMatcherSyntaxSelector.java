@@ -3,6 +3,7 @@ package org.bolabaden.outrider.apply.render.model;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
@@ -14,6 +15,7 @@ import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.support.names.HostNameOrWildcard;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the {@link TlsHostMatcherSyntax} of Outrider's routers. Pure.
@@ -270,5 +272,17 @@ public final class HostMatcherSyntaxSelector {
         return entryPoints.values().stream()
                 .filter(at -> named.map(at.tls.name()::equals).orElse(true))
                 .toList();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof HostMatcherSyntaxSelector that
+                && checksByRouter == that.checksByRouter
+                && entryPoints.equals(that.entryPoints);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(checksByRouter, entryPoints);
     }
 }

@@ -19,12 +19,14 @@ import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.NodeToNodeRequestSecret;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.missing.MissingServices;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 
 /** Derives from a plan the Traefik routers that forward the requests of discovered routes to other nodes. Pure. */
 final class PeerForwardingRouterFactory {
@@ -36,6 +38,13 @@ final class PeerForwardingRouterFactory {
     private final Set<String> takenNames;
     private final HostMatcherSyntaxSelector forms;
     private final MissingServices gone;
+
+    /**
+     * A router before it is joined with others.
+     *
+     * @param form what it has in common with those that it may be joined with; empty if it must stay alone
+     */
+    record Made(PeerForwardingRouter router, Optional<PeerForwardingRouter> form) {}
 
     private PeerForwardingRouterFactory(Plan plan, NodeSettings.Traefik settings, RouterCoexistenceRules beside) {
         this.forwarding = plan.forwarding();
@@ -54,8 +63,13 @@ final class PeerForwardingRouterFactory {
      * first one's server name.
      *
      * @param beside what the user's routers mean for these
+     * @param last the routers of the last call, which the services that have not changed keep
      */
-    static List<PeerForwardingRouter> of(Plan plan, NodeSettings.Traefik settings, RouterCoexistenceRules beside) {
+    static List<PeerForwardingRouter> of(
+            Plan plan,
+            NodeSettings.Traefik settings,
+            RouterCoexistenceRules beside,
+            KeyedMemoizer<ServiceName, List<Made>> last) {
         PeerForwardingRouterFactory maker = new PeerForwardingRouterFactory(plan, settings, beside);
         List<ServicePlan> discovered = plan.services().values().stream()
                 .filter(service -> service.service().route().isPresent())
@@ -65,15 +79,21 @@ final class PeerForwardingRouterFactory {
         boolean many = settings.certificateResolver().isEmpty() && discovered.size() > FEW;
         List<PeerForwardingRouter> all = new ArrayList<>();
         Map<PeerForwardingRouter, List<PeerForwardingRouter>> alike = new LinkedHashMap<>();
+        last.begin(List.of(
+                many,
+                maker.forwarding,
+                maker.gone.dead(),
+                maker.gone.unanswered(),
+                settings,
+                maker.takenNames,
+                maker.forms));
         for (ServicePlan service : discovered) {
-            DiscoveredRoute route = service.service().route().orElseThrow();
-            route.variants()
-                    .forEach(variant -> maker.router(service, route, variant)
-                            .ifPresent(router -> (many && isOrdinary(service, route, variant)
-                                            ? alike.computeIfAbsent(
-                                                    router.as("", "", List.of(), ""), form -> new ArrayList<>())
-                                            : all)
-                                    .add(router)));
+            for (Made made : last.of(service.service().name(), service, () -> maker.routers(service, many))) {
+                made.form()
+                        .map(form -> alike.computeIfAbsent(form, _ -> new ArrayList<>()))
+                        .orElse(all)
+                        .add(made.router());
+            }
         }
         alike.values()
                 .forEach(routers -> routers.stream()
@@ -81,6 +101,19 @@ final class PeerForwardingRouterFactory {
                         .map(PeerForwardingRouterFactory::joined)
                         .forEach(all::add));
         return all;
+    }
+
+    private List<Made> routers(ServicePlan service, boolean joins) {
+        DiscoveredRoute route = service.service().route().orElseThrow();
+        return route.variants().stream()
+                .flatMap(variant -> router(service, route, variant)
+                        .map(router -> new Made(
+                                router,
+                                joins && isOrdinary(service, route, variant)
+                                        ? Optional.of(router.as("", "", List.of(), ""))
+                                        : Optional.empty()))
+                        .stream())
+                .toList();
     }
 
     /**

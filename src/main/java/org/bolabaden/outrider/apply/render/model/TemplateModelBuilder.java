@@ -42,9 +42,11 @@ public final class TemplateModelBuilder {
 
     /** The models of the services in the last plan. */
     private record LastServices(
-            KeyedMemoizer<ServiceName, SiteModel> sites, KeyedMemoizer<ServiceName, ServiceModel> models) {
+            KeyedMemoizer<ServiceName, SiteModel> sites,
+            KeyedMemoizer<ServiceName, ServiceModel> models,
+            KeyedMemoizer<ServiceName, List<PeerForwardingRouterFactory.Made>> edges) {
         LastServices() {
-            this(new KeyedMemoizer<>(), new KeyedMemoizer<>());
+            this(new KeyedMemoizer<>(), new KeyedMemoizer<>(), new KeyedMemoizer<>());
         }
     }
 
@@ -177,7 +179,8 @@ public final class TemplateModelBuilder {
         plan.services().values().forEach(service -> models.claimedHosts.addAll(hosts(service.service())));
         List<ServiceModel> http = new ArrayList<>();
         List<ServiceModel> tcp = new ArrayList<>();
-        List<PeerForwardingRouter> edges = PeerForwardingRouterFactory.of(plan, settings.traefik(), routers);
+        List<PeerForwardingRouter> edges =
+                PeerForwardingRouterFactory.of(plan, settings.traefik(), routers, last.edges());
         for (ServicePlan service : plan.services().values()) {
             if (service.service().route().isEmpty()) {
                 (service.service().section() == ServicesYamlSection.HTTP ? http : tcp).add(models.service(service));
