@@ -49,6 +49,11 @@ final class PeriodicTask implements Stage {
                 vertx, Duration.ofSeconds(5), Duration.ofMinutes(1), () -> true, ResidentMemoryTrimmer::release);
     }
 
+    /** Returns the chore that trims the heap. It wakes no worker unless that is due. */
+    static PeriodicTask trimHeap(Vertx vertx, HeapTrimmer heap) {
+        return new PeriodicTask(vertx, HeapTrimmer.CALM, HeapTrimmer.CALM, heap::isDue, heap::trim);
+    }
+
     @Override
     public void start() {
         timer = Optional.of(vertx.setPeriodic(

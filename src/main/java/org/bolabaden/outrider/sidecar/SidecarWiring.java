@@ -276,7 +276,9 @@ class SidecarWiring {
             HaproxyHealthFeedback feedback,
             CertificateOrderingStage orders) {
         TraefikPoller poller = configuration.poller();
-        List<Stage> all = new ArrayList<>(List.of(new YoungGenerationSizer(), stages.proxyFiles()));
+        HeapTrimmer heap = HeapTrimmer.ofThisProcess();
+        List<Stage> all = new ArrayList<>(List.of(
+                new YoungGenerationSizer(), heap, PeriodicTask.trimHeap(context.vertx(), heap), stages.proxyFiles()));
         stages.haproxy().ifPresent(all::add);
         all.addAll(List.of(stages.outputs(), checks.health(), stages.healthEvents(), stages.primaries(), feedback));
         all.addAll(List.of(checks.standbys(), checks.followed(), checks.falls()));

@@ -156,7 +156,7 @@ public final class TraefikApiListReader {
                 renewed(api, SERVICES, known.services(), providers),
                 renewed(api, MIDDLEWARES, known.middlewares(), providers),
                 known.oldRules());
-        whole = before;
+        whole = before.map(read -> new Whole(read.from(), read.stale(), lists));
         searches = Optional.of(providers.stream().map("@"::concat).collect(Collectors.toSet()));
         return lists;
     }
