@@ -18,6 +18,8 @@ from .usualfleet import NODES
 SIZES = [60, 600]
 # The threads reach their longest rest 50 s after the last change, and each application is probed once a minute.
 WARM_UP, REST = 60, 60
+# The first probes of all hosts and paths, and the first handshakes, are paced.
+CONTAINERS_SETTLED_PER_SECOND = 6
 CHANGES, AFTER_A_CHANGE = 5, 5
 DRAINS, BETWEEN_DRAINS = 5, 1.3
 POLL = 0.1
@@ -74,7 +76,7 @@ def _cell(values: list[float]) -> str:
 def _run(nodes: list[ScaleNode], containers: int) -> dict[str, float]:
     first, second = nodes[:2]
     measured = {"from the start until all sites are served, s": _start(nodes, containers)}
-    time.sleep(WARM_UP)
+    time.sleep(WARM_UP + containers / CONTAINERS_SETTLED_PER_SECOND)
     before = _Cpu.of(first)
     time.sleep(REST)
     rested = _Cpu.of(first)
