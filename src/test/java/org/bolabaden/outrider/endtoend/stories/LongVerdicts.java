@@ -33,7 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** The oracle's rule on verdicts, with its limits of time. It needs a machine that does nothing else. */
 class LongVerdicts {
     private static final Duration LIMIT = Duration.ofSeconds(10);
-    private static final Duration WATCHED = Duration.ofSeconds(20);
+    // docs/limits.md: clients who give up look like long polls, or like one who has left a page.
+    private static final Duration LIMIT_FOR_INNER_PAGES_THAT_HANG = Duration.ofSeconds(30);
+    private static final Duration WATCHED_PAST_THE_LIMIT = Duration.ofSeconds(10);
     private static final Duration VISITS = Duration.ofMinutes(2);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -57,15 +59,18 @@ class LongVerdicts {
     }
 
     private static Optional<FaultTrial.Untruth> tried(WatchedFleet watched, GeneratedFault fault) {
+        Duration limit = fault.kind() == GeneratedFault.Kind.INNER_PAGES_HANG ? LIMIT_FOR_INNER_PAGES_THAT_HANG : LIMIT;
+        Duration watchedFor = limit.plus(WATCHED_PAST_THE_LIMIT);
         try (FaultTrial trial = new FaultTrial(watched, fault)) {
-            await().atMost(Daemon.PATIENCE).until(() -> trial.age().compareTo(WATCHED) > 0);
+            await().atMost(watchedFor.plus(Daemon.PATIENCE))
+                    .until(() -> trial.age().compareTo(watchedFor) > 0);
             Optional<FaultTrial.Untruth> last = trial.lastUntruth();
             System.out.printf(
                     "%-56s untrue until %4.1f s   %s%n",
                     fault,
                     last.map(one -> one.afterTheFault().toMillis() / 1000.0).orElse(0.0),
                     trial.headlines());
-            return last.filter(untruth -> untruth.afterTheFault().compareTo(LIMIT) > 0);
+            return last.filter(untruth -> untruth.afterTheFault().compareTo(limit) > 0);
         }
     }
 
