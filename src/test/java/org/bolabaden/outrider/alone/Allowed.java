@@ -103,11 +103,12 @@ enum Allowed {
                             .anyMatch(command -> isDown(history, server, command.at() - 1, command.at() - 0.1));
         }
     },
-    STATUS_COUNTS_ANEW("can miss that for some seconds after a reload, or after a server goes in or out") {
+    STATUS_COUNTS_ANEW("can miss that for some seconds after a reload or a stall, or after a server goes in or out") {
         @Override
         boolean applies(History history, int server, double at) {
             Predicate<History.Sample> in = sample -> sample.ours().get(server).serves();
             return history.round.reloaded(at - 10, at)
+                    || history.round.stalled(at - 1, at)
                     || (history.samples(at - 15, at).anyMatch(in)
                             && !history.samples(at - 15, at).allMatch(in));
         }

@@ -25,12 +25,13 @@ final class FailingSiteReporter {
         this.events = events;
     }
 
-    void follow(List<RouteHealthObservation> evidence, Plan plan) {
+    /** @param unseen the names whose HAProxy does not answer, so that nothing can show their recovery */
+    void follow(List<RouteHealthObservation> evidence, Set<String> unseen, Plan plan) {
         Map<String, String> reasons = new TreeMap<>();
         evidence.stream()
                 .filter(way -> way.metByVisitors()
                         || (way.result() == RouteHealthObservation.Result.PENDING
-                                && way.step() == RequestPathStep.CONTAINER
+                                && (way.step() == RequestPathStep.CONTAINER || unseen.contains(way.name()))
                                 && failing.contains(way.name())))
                 .forEach(way -> reasons.putIfAbsent(way.name(), way.seen()));
         failing = reasons.keySet();

@@ -139,7 +139,7 @@ public final class RouteAndCertificateCheckStage implements Stage, DiagnosticsPr
                 inputs.traefik().fault().isEmpty() ? inputs.traefik().running() : Optional.empty(),
                 routing.fates(),
                 routing.passed()));
-        update.ifPresent(now -> failing.follow(ways.evidence(true), now.plan()));
+        update.ifPresent(now -> failing.follow(ways.evidence(true), ways.behindSilentHaproxy(), now.plan()));
         if (faults.isEmpty()
                 && routing.isAtRest()
                 && certificates.isAtRest()

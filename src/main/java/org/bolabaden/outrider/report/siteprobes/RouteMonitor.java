@@ -66,6 +66,7 @@ public final class RouteMonitor {
     private Map<String, ClientRequestCounts> countedByTraefik = Map.of();
     private Map<String, RequestCounts> countedByHaproxy = Map.of();
     private boolean atRest;
+    private boolean haproxyAnswers;
     private volatile List<RouteHealthObservation> evidence = List.of();
     private volatile List<RouteHealthObservation> withoutTraefik = List.of();
     private volatile List<SiteRequestPathFault> failedContainers = List.of();
@@ -104,6 +105,7 @@ public final class RouteMonitor {
         Instant now = Instant.EPOCH.plusNanos(System.nanoTime());
         Optional<BackendListenAddressesAndTraffic.Reading> haproxy =
                 inputs.haproxy().flatMap(BackendListenAddressesAndTraffic::read);
+        haproxyAnswers = haproxy.isPresent();
         List<Long> templates = update.running().settings().templates().stream()
                 .filter(template -> !template.isBuiltin())
                 .map(template -> new File(template.input()).lastModified())
@@ -202,6 +204,16 @@ public final class RouteMonitor {
     /** Asks this node's containers of a service on the caller's thread. The answer is no evidence for the verdict. */
     ContainerProbeResult askOwnCopy(String service) {
         return ContainerProbeResult.ask(copies.getOrDefault(service, List.of()));
+    }
+
+    /** Returns the names that have a route through HAProxy, while that does not answer. */
+    Set<String> behindSilentHaproxy() {
+        return haproxyAnswers
+                ? Set.of()
+                : followed.stream()
+                        .filter(way -> way.proxy().equals(VerdictInput.HAPROXY))
+                        .map(way -> way.known().name())
+                        .collect(Collectors.toSet());
     }
 
     /** Returns true if no request is due or under way. */
