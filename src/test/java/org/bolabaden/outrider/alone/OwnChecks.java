@@ -2,6 +2,7 @@ package org.bolabaden.outrider.alone;
 
 import java.util.List;
 import java.util.stream.DoubleStream;
+import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 
 /**
  * Says what a HAProxy can have done by itself, at any phase of its health checks. The other HAProxy shows only one phase, so a difference
@@ -61,9 +62,13 @@ record OwnChecks(History history) {
 
     /** After a start, a reload or maintenance, one failed check is enough. */
     private boolean isOnEdge(int server, double from, double to) {
-        double since = from - history.backend.check().phase();
-        return since < 0
-                || history.round.reloaded(since, to + BLUR)
+        DrawnCheck check = history.backend.check();
+        double since = from - check.phase();
+        // A new worker of HAProxy 3.4 counts its servers as up, but they stay on edge until they have passed "rise"
+        // checks.
+        double started = history.round.scenario.version() == HaproxyVersion.V3_4 ? since - check.shortestRise() : since;
+        return started < 0
+                || history.round.reloaded(started, to + BLUR)
                 || history.commands(since, to).anyMatch(command -> command.server() == server);
     }
 
