@@ -93,9 +93,16 @@ public class ConnectionTimeouts {
             State now = state();
             HttpServerRequest first = now.first();
             Duration patience =
-                    first == null ? unsent ? ANSWER : now.came() ? NEXT : FIRST : !first.isEnded() ? BODY : ANSWER;
+                    first == null ? unsent ? ANSWER : now.came() ? NEXT : FIRST : awaitsBody(first) ? BODY : ANSWER;
             return !(first != null && GetRequestConcurrencyLimit.isStream(first.response()))
                     && nowNanos - now.sinceNanos() > patience.toNanos();
+        }
+
+        /** A request without a body never counts as ended at a route that reads none. */
+        private static boolean awaitsBody(HttpServerRequest request) {
+            return !request.isEnded()
+                    && !("0".equals(request.getHeader("Content-Length"))
+                            && request.getHeader("Transfer-Encoding") == null);
         }
 
         boolean servesReader() {
